@@ -12,6 +12,10 @@ const COMMANDS: Readonly<
   propose: ["turns a short file into a reviewed proposal", () => import("./propose.ts")],
   start: ["plays a crisis on a local chain, guarded and unguarded", () => import("./start.ts")],
   dev: ["runs a whole system on a local chain, to vote in and to build on", () => import("./dev.ts")],
+  rehearse: [
+    "tries Breakwater on a fork of your own chain, and gives a verdict",
+    () => import("./rehearse.ts"),
+  ],
   keeper: ["repays protected loans for their fees", () => import("../committee/main.ts"), "keeper"],
   node: ["runs a node, with a seat in a committee or without", () => import("../committee/main.ts")],
   keys: ["makes the keys of a new node", () => import("../committee/main.ts"), "keys"],

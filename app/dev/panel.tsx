@@ -42,12 +42,14 @@ function usePanel() {
 
 function Panel() {
   const { state, news, isBusy, act } = usePanel();
-  const [symbol, setSymbol] = useState("WETH");
+  const [chosen, setSymbol] = useState("WETH");
   const [typed, setTyped] = useState("-15");
   if (state === null) return null;
 
+  const { assets, gaps = [] } = state;
+  const symbol = (assets.find((asset) => asset.symbol === chosen) ?? assets[0])?.symbol ?? "";
   const percent = Number.parseFloat(typed);
-  const isStuck = state.assets.some((asset) => asset.symbol === symbol && asset.isStuck);
+  const isStuck = assets.some((asset) => asset.symbol === symbol && asset.isStuck);
   const buttons: readonly (readonly [words: string, action: () => PanelAction])[] = [
     ["Move the price", () => ({ action: "move", symbol, percent })],
     isStuck
@@ -69,7 +71,7 @@ function Panel() {
               setSymbol(event.currentTarget.value);
             }}
           >
-            {state.assets.map((asset) => (
+            {assets.map((asset) => (
               <option key={asset.symbol}>{asset.symbol}</option>
             ))}
           </select>
@@ -92,6 +94,16 @@ function Panel() {
           </button>
         ))}
       </div>
+      {gaps.length > 0 && (
+        <details>
+          <summary class="small">Assets that cannot be moved or scored</summary>
+          <ul class="small">
+            {gaps.map((gap) => (
+              <li key={gap}>{gap}</li>
+            ))}
+          </ul>
+        </details>
+      )}
       <p class="small" role="status">
         {news || "With a stuck feed the market's price changes, and the pool's price does not."}
       </p>

@@ -1,5 +1,6 @@
 // Deploys all of Breakwater on the small lender. It needs the package `breakwater`.
 //   npx hardhat run deploy.js                       a trial on a chain in memory
+//   npx breakwater rehearse --fork URL --script deploy.js   on a fork of the chain of `npx breakwater dev`, with drills
 //   npx hardhat run deploy.js --network localhost   on the chain of `npx breakwater dev`, for the nodes in keys1 to keys4
 import { readFileSync } from "node:fs";
 import { fitToCommittee } from "breakwater/scripts/deploy/bounds.js";
@@ -10,9 +11,8 @@ import { network } from "hardhat";
 import { prepareChain } from "./local.js";
 
 const connection = await network.create();
-const { ethers } = connection;
-const [deployer] = await ethers.getSigners();
 const { lender, target, asset, base, feeds, signers } = await prepareChain(connection);
+const owner = await lender.owner();
 
 // `npx breakwater assess --bands PEARL` has drafted this file, as the tutorial shows.
 const draft = JSON.parse(readFileSync("pearl.json", "utf8"));
@@ -36,7 +36,7 @@ const createAdapters = (plan, { steward, guardian }) => {
   const adapter = plan.create("SimpleLenderAdapter", [target, steward, guardian]);
   const grant = {
     title: "Make the adapter a risk admin",
-    by: deployer.address,
+    by: owner,
     to: target,
     data: lender.interface.encodeFunctionData("setRiskAdmin", [adapter.target, true]),
     gas: 80_000,

@@ -1,5 +1,5 @@
 // What a real chain has before Breakwater comes: the lender, price feeds, and members with gas money.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { deploySimpleLender } from "./test/worlds.ts";
 
 const LENDER_FILE = "lender.json";
@@ -42,6 +42,14 @@ async function createLender(connection) {
   return market;
 }
 
+async function createLenderOn(connection, feed) {
+  const market = await createLender(connection);
+  const { lender, asset } = market;
+
+  await lender.list(asset, { ...(await lender.termsOf(asset)).toObject(), feed });
+  return market;
+}
+
 /** PEARL costs what WETH costs on the chain of `dev`, whose feeds have the past rounds that the models read. */
 async function prepareDevChain(connection) {
   const { ethers } = connection;
@@ -53,23 +61,40 @@ async function prepareDevChain(connection) {
 
   let market = await findLender(connection);
   if (market === null) {
-    market = await createLender(connection);
-    const { lender, target, asset } = market;
-    await lender.list(asset, { ...(await lender.termsOf(asset)).toObject(), feed: WETH });
-    writeFileSync(LENDER_FILE, JSON.stringify({ target, asset }));
+    market = await createLenderOn(connection, WETH);
+    writeFileSync(LENDER_FILE, JSON.stringify({ target: market.target, asset: market.asset }));
   }
 
   return { ...market, feeds: { PEARL: WETH, WETH, WBTC }, signers: members.map(({ signer }) => signer) };
 }
 
+/** Of the chains that `dev` has started in this folder, the feeds of the one that has been forked. */
+async function findForkedFeeds({ ethers }) {
+  for (const file of globSync(".breakwater/dev*/deployments/dev/deployment.json")) {
+    const { feeds } = readJson(file);
+    if ((await ethers.provider.getCode(feeds.WETH)) !== "0x") return feeds;
+  }
+
+  throw new Error(
+    "This example forks the chain of npx breakwater dev: start that in this folder, and name its endpoint in --fork.",
+  );
+}
+
+/** A real project names its lender and its feeds here. The rehearsal replaces the signers with its own nodes. */
+async function prepareFork(connection, signers) {
+  const { WETH, WBTC } = await findForkedFeeds(connection);
+  const market = (await findLender(connection)) ?? (await createLenderOn(connection, WETH));
+
+  return { ...market, feeds: { PEARL: WETH, WETH, WBTC }, signers };
+}
+
 export async function prepareChain(connection) {
   if (connection.networkName === "localhost") return prepareDevChain(connection);
 
-  const market = await createLender(connection);
   const accounts = await connection.ethers.getSigners();
-  return {
-    ...market,
-    feeds: { PEARL: market.feed.target },
-    signers: accounts.slice(1, 5).map(({ address }) => address),
-  };
+  const signers = accounts.slice(1, 5).map(({ address }) => address);
+  if (connection.networkName === "breakwater-fork") return prepareFork(connection, signers);
+
+  const market = await createLender(connection);
+  return { ...market, feeds: { PEARL: market.feed.target }, signers };
 }

@@ -15,7 +15,7 @@ const LEVELS: Readonly<Record<Level, string>> = {
   low: "Low score today",
 };
 
-const STYLE = `
+export const STYLE = `
 :root { color-scheme: light; font: 16px/1.5 system-ui, sans-serif; color: #1f2933; background: #fff; }
 body { max-width: 62rem; margin: 0 auto; padding: 1rem; overflow-wrap: anywhere; }
 h1 { font-size: 1.6rem; line-height: 1.25; margin: 1rem 0 .25rem; }
@@ -59,15 +59,15 @@ footer { margin: 2.5rem 0 1rem; font-size: .85rem; }
 const NARROW_COLUMNS = 3;
 
 /** Any text as the content of an element or an attribute. */
-const escaped = (text: string): string =>
+export const escaped = (text: string): string =>
   printable(text)
     .replaceAll(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`)
     .replaceAll(" %", "&nbsp;%");
 
-const element = (name: string, text: string, attributes = ""): string =>
+export const element = (name: string, text: string, attributes = ""): string =>
   `<${name}${attributes}>${escaped(text)}</${name}>`;
 
-function tableOf({ head, rows }: NonNullable<Section["table"]>): string {
+export function tableOf({ head, rows }: NonNullable<Section["table"]>): string {
   const cellOf = (cell: string, i: number): string =>
     i === 0
       ? element("th", cell, ' scope="row"')

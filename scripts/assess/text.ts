@@ -29,7 +29,7 @@ export const wrapped = (text: string, indent = ""): string =>
       ),
   );
 
-function sectionAsText({ title, lead, points = [], table: own }: Section): string {
+export function sectionAsText({ title, lead, points = [], table: own }: Omit<Section, "id">): string {
   return [
     `## ${title}`,
     lead === undefined ? "" : wrapped(lead),

@@ -4,6 +4,7 @@ import { planBreakwater, planName, planOnMarket } from "./breakwater-plan.ts";
 import type { Breakwater } from "./breakwater-plan.ts";
 import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
 import { carryOutOwn } from "./own-deployment.ts";
+import { joinRehearsal } from "./own-rehearsal.ts";
 import { observeMarket } from "./own-protocol.ts";
 import { Plan, carryOutWithHardhat, deployerOf } from "./plan.ts";
 
@@ -32,8 +33,11 @@ export const deployBreakwater = (
  */
 export async function deployOnMarket<A extends Adapters>(
   connection: NetworkConnection,
-  input: MarketInput<A>,
+  given: MarketInput<A>,
 ) {
+  const rehearsal = await joinRehearsal(connection, given);
+  const input = rehearsal?.input ?? given;
+
   const signer = await deployerOf(connection);
   const deployer = signer.address;
   const plan = new Plan(signer, `${input.deploymentId ?? ""} ${input.market.target}`);
@@ -42,6 +46,8 @@ export async function deployOnMarket<A extends Adapters>(
   const breakwater = await planOnMarket(plan, { ...input, market: observed }, deployer);
 
   const own = { connection, input, plan, breakwater, deployer, created, grants: readGrants() };
-  const { folder, parametersFile } = await carryOutOwn(own, signer);
+  const { folder, parametersFile } = await carryOutOwn(own, signer, rehearsal?.actAs);
+  await rehearsal?.announce({ folder, parametersFile, grants: own.grants });
+
   return { ...breakwater, folder, parametersFile };
 }

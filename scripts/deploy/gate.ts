@@ -20,7 +20,7 @@ import type { DeploymentRecord } from "./record.ts";
 export const RULES = [RULES_HASH, hashOfText("Breakwater proposal snapshot"), "docs/governance.md"] as const;
 
 /** Nodes read such a chain whole. Hardhat shows no code in blocks that it mined in bulk, which hides a governor's creation. */
-const SHORT_CHAIN_BLOCKS = 100_000;
+export const SHORT_CHAIN_BLOCKS = 100_000;
 
 type Known = Readonly<Record<string, KnownContract>>;
 

@@ -16,8 +16,15 @@ const CANCEL_GAS = 30_000;
 /** Hex digits of the salt that a call of the factory begins with. */
 const SALT_DIGITS = 64;
 
-/** Checks the plan, records it, and sends what is not done yet. Whoever was interrupted calls this again. */
-export async function carryOutOwn(own: OwnPlan, signer: Signer): Promise<RecordPlace> {
+/**
+ * Checks the plan, records it, and sends what is not done yet. Whoever was interrupted calls this again.
+ * @param actAs On a fork: sends the steps that take others' rights.
+ */
+export async function carryOutOwn(
+  own: OwnPlan,
+  signer: Signer,
+  actAs?: (account: string) => Sender,
+): Promise<RecordPlace> {
   const place = await findRecordPlace(own);
   const open = await openSteps(own.plan.steps);
   if (open.length === 0 && place.fromBlock !== undefined) return place;
@@ -28,7 +35,9 @@ export async function carryOutOwn(own: OwnPlan, signer: Signer): Promise<RecordP
 
   await ensureCreate2Factory(signer);
   const steps = await orderSteps(own, place);
-  const left = await carryOut(steps, await createDecodingSender(signer, own.plan));
+  let left = await carryOut(steps, await createDecodingSender(signer, own.plan));
+  while (actAs !== undefined && typeof left[0]?.by === "string")
+    left = await carryOut(left, actAs(left[0].by));
   if (left.length > 0) throw new DeployError(askOthers(left, own.deployer));
 
   return place;

@@ -81,7 +81,7 @@ export class Controls {
 
   /** Carries out what the panel has sent, and resolves once the nodes have reacted. Rejects with DevError. */
   async act(json: unknown): Promise<PanelNews> {
-    const action = readAction(json);
+    const action = readAction(json, COLLATERALS);
     if (action.action !== "restart" && this.#system.nodes?.[0]?.isAlive() === false)
       throw new DevError("Nothing was done, because node 0 is down: correct its node.json, and restart it.");
 
@@ -154,7 +154,7 @@ export class Controls {
     return done;
   }
 
-  #carryOut(action: Action): Promise<string> {
+  #carryOut(action: Action<Collateral>): Promise<string> {
     switch (action.action) {
       case "move":
         return this.#move(action.symbol, action.percent);

@@ -31,7 +31,7 @@ interface Sections {
   readonly deleverager: object;
 }
 
-export const memberFileOf = ({ name }: Member): string => join(name, "keys", MEMBER_FILE);
+export const memberFileOf = ({ name }: Pick<Member, "name">): string => join(name, "keys", MEMBER_FILE);
 
 /** Makes each node's keys and its member.json. The keys are not encrypted, which would take a quarter of the start. */
 export async function createMembers(): Promise<readonly Member[]> {

@@ -1,6 +1,8 @@
 /** What GET /dev/state answers. */
 export interface PanelState {
   readonly assets: readonly { readonly symbol: string; readonly isStuck: boolean }[];
+  /** On a fork: the assets that cannot be moved or scored, a sentence each. */
+  readonly gaps?: readonly string[];
 }
 
 /** What POST /dev/action takes. `percent` moves the market's price, and `vote` is a proposal's id or market id. */

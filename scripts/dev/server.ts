@@ -16,6 +16,8 @@ export interface ServerInput {
   readonly pageUrl: string;
   readonly rpcUrl: string;
   readonly controls: Pick<Controls, "act" | "state">;
+  /** The address of the funded account, if it is not the usual one. */
+  readonly visitor?: string;
 }
 
 /** The panel and the funded account. No node's bundle has them. */
@@ -58,8 +60,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, input:
   else if (route === "GET /dev/state") sendJson(response, 200, input.controls.state);
   else if (route === "POST /dev/action")
     sendJson(response, 200, await input.controls.act(await json(request)));
-  else if (route === "POST /dev/wallet")
-    sendJson(response, 200, await askWallet(await json(request), input.rpcUrl));
+  else if (route === "POST /dev/wallet") sendJson(response, 200, await askWallet(await json(request), input));
   else if (route === "GET /") await sendIndex(response, input.pageUrl);
   else if (file === undefined) passOn(request, response, input.pageUrl);
   else {
@@ -103,16 +104,16 @@ interface WalletCall {
 }
 
 /** The wallet of the funded account (EIP-1193). It reads the chain, and sends and signs for that account alone. */
-async function askWallet(call: unknown, rpcUrl: string): Promise<object> {
+async function askWallet(call: unknown, { rpcUrl, visitor = VISITOR.address }: ServerInput): Promise<object> {
   const { method = "", params = [] } = (call ?? {}) as WalletCall;
-  if (method === "eth_accounts" || method === "eth_requestAccounts") return { result: [VISITOR.address] };
+  if (method === "eth_accounts" || method === "eth_requestAccounts") return { result: [visitor] };
 
   const [first] = params;
   const signer = new Map([
     ["eth_sendTransaction", (first as { readonly from?: unknown } | null | undefined)?.from],
     ["eth_signTypedData_v4", first],
   ]).get(method);
-  const isOwn = typeof signer === "string" && signer.toLowerCase() === VISITOR.address.toLowerCase();
+  const isOwn = typeof signer === "string" && signer.toLowerCase() === visitor.toLowerCase();
   if (!isOwn && !READS.test(method))
     return {
       error: { code: 4100, message: "The funded account reads the chain, and signs only for itself." },

@@ -15,6 +15,7 @@ const scripts = Object.fromEntries(Object.entries(manifest.scripts).filter(([nam
 const ALIASES: Readonly<Partial<Record<string, string>>> = {
   start: "start",
   dev: "dev",
+  rehearse: "rehearse",
   assess: "assess",
   review: "review",
   propose: "propose",

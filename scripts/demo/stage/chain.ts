@@ -2,6 +2,7 @@ import type { ContractTransactionResponse, TransactionReceipt, TransactionRespon
 import { artifacts, network } from "hardhat";
 import { applyFeeCap, holdGasPrice } from "./gas.ts";
 import { holdingHead, serveRpc, sharingAnswers } from "./rpc.ts";
+import type { RpcSource } from "./rpc.ts";
 
 /** Seconds between the last block before a phase and the phase. */
 const PHASE_GAP_S = 15;
@@ -12,19 +13,29 @@ export type Send = () => Promise<ContractTransactionResponse>;
 /** The demo's chain: in this process for the demo itself, on loopback for everybody else. */
 export type LocalChain = Awaited<ReturnType<typeof startChain>>;
 
+/** What makes a local chain the fork of another. */
+interface ForkInput {
+  readonly chainId: number;
+  readonly url: string;
+  readonly blockNumber: number;
+  readonly accounts: { readonly mnemonic: string; readonly count: number };
+  /** Stands between the chain and its endpoint. */
+  readonly serve: (chain: RpcSource) => RpcSource;
+}
+
 /**
  * Starts a chain whose clock stands at `time`, unix seconds. Its endpoint has geth's default cap on fees.
  * Hardhat's own server would serve a chain of its own, not this one.
  */
-export async function startChain(time: number, port: number) {
-  const connection = await connect(time);
+export async function startChain(time: number, port: number, fork?: ForkInput) {
+  const connection = await connect(time, fork);
   const { provider, ethers } = connection;
   // By default a contract is read in a pending block, whose time would follow the wall clock.
   const call = ethers.provider.call.bind(ethers.provider);
   ethers.provider.call = (tx) => call({ ...tx, blockTag: tx.blockTag ?? "latest" });
   let isTimeHeld = false;
   const setGasPrice = holdGasPrice(provider, () => (isTimeHeld ? stamp() : Promise.resolve()));
-  const shared = sharingAnswers(provider);
+  const shared = sharingAnswers(fork?.serve(provider) ?? provider);
   const served = holdingHead(shared);
   const server = await serveRpc(applyFeeCap(served), port);
   let phase = 0;
@@ -50,7 +61,7 @@ export async function startChain(time: number, port: number) {
   };
   return {
     connection,
-    chainId: 31337,
+    chainId: fork?.chainId ?? 31337,
     now,
     setNextTime,
     mineAt,
@@ -108,7 +119,7 @@ export function skipStackTraces(): void {
 }
 
 /** Prague has no cap on a transaction's gas: a batch of borrowers may take more than one block of mainnet. */
-const connect = (genesis: number) =>
+const connect = (genesis: number, fork?: ForkInput) =>
   network.create({
     network: "default",
     override: {
@@ -122,5 +133,12 @@ const connect = (genesis: number) =>
       // Given to every transaction: an estimate would run each of them several times first.
       gas: 400_000_000n,
       accounts: { count: 40 },
+      // Real contracts may use the newest instructions.
+      ...(fork && {
+        chainId: fork.chainId,
+        hardfork: "osaka",
+        accounts: fork.accounts,
+        forking: { url: fork.url, blockNumber: fork.blockNumber },
+      }),
     },
   });

@@ -1,6 +1,6 @@
 // Runs several members' nodes in one process: `node host.ts NODE_JSON...`. Each has its own keys, model, store and sockets.
 // They share only the loaded code, which V8 then optimises once and not for each of them.
-import { loadConfig, requireSeat } from "../../../committee/config.ts";
+import { isGateMember, loadConfig, requireSeat } from "../../../committee/config.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { useFastCrypto } from "../../../committee/lib/fast-crypto.ts";
 import { startNode } from "../../../committee/node/node.ts";
@@ -11,7 +11,13 @@ import type { RunningNode } from "../../../committee/node/running-node.ts";
 const STOP_MS = 900;
 
 async function start(file: string): Promise<RunningNode> {
-  const config = requireSeat(loadConfig(file), "run");
+  const given = loadConfig(file);
+  if (isGateMember(given)) {
+    const { openGateParts, startGateNode } = await import("../../../committee/node/gate.ts");
+    return startGateNode(given, await openGateParts(given));
+  }
+
+  const config = requireSeat(given, "run");
   return startNode(config, await openParts(config));
 }
 

@@ -142,9 +142,9 @@ export function startNode(
 }
 
 /** The same for several members in one process. Whoever kills one of them kills all. */
-export function startTogether(
-  members: readonly Member[],
-  configOf: (member: Member) => object,
+export function startTogether<One extends Pick<Member, "folder" | "name">>(
+  members: readonly One[],
+  configOf: (member: One) => object,
   v8Flags: readonly string[],
 ) {
   const files = members.map((member) => writeConfig(member.folder, configOf(member)));

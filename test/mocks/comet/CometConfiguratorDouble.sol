@@ -37,6 +37,8 @@ contract CometOldConfiguratorDouble {
 ///
 /// Left out: its own proxy, and the setters of what no test changes.
 contract CometConfiguratorDouble is ICometConfigurator {
+    event CometDeployed(address indexed cometProxy, address indexed newComet);
+
     error AssetDoesNotExist();
     error ConfigurationAlreadyExists();
     error Unauthorized();
@@ -120,8 +122,9 @@ contract CometConfiguratorDouble is ICometConfigurator {
     }
 
     /// @notice An implementation from the whole configuration. Anyone may build one.
-    function deploy(address comet) external returns (address) {
-        return CometFactoryDouble(factory[comet]).clone(getConfiguration(comet));
+    function deploy(address comet) external returns (address implementation) {
+        implementation = CometFactoryDouble(factory[comet]).clone(getConfiguration(comet));
+        emit CometDeployed(comet, implementation);
     }
 
     function getConfiguration(address comet) public view returns (Configuration memory) {

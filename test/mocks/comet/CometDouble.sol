@@ -73,6 +73,16 @@ contract CometDouble is CometConfigurationDouble {
         emit PauseAction(supplyFlag, transferFlag, withdrawFlag, absorbFlag, buyFlag);
     }
 
+    /// @dev This double takes only the lent token here.
+    function supplyTo(address receiver, address asset, uint256 amount) external {
+        require(asset == baseToken);
+        _requireOpen(Act.Supply, asset, false);
+
+        IERC20(asset).transferFrom(msg.sender, address(this), amount);
+        _setBase(receiver, baseOf(receiver) + int256(amount));
+        emit Supply(msg.sender, receiver, amount);
+    }
+
     function supply(address asset, uint256 amount) external {
         _requireOpen(Act.Supply, asset, false);
         IERC20(asset).transferFrom(msg.sender, address(this), amount);

@@ -122,6 +122,20 @@ await oracle.roundLenght();`;
       for (const stop of stops) stop();
     });
 
+    it("is rehearsed on a fork by the manual's line, and needs a reader for the drills on loans", () => {
+      const [line = ""] = /^npx breakwater rehearse .*$/m.exec(read("docs/your-own-market.md")) ?? [];
+      const said = project.run(
+        "Rehearse",
+        "bash",
+        "-c",
+        `${line.replace(":8545", `:${ports[0]!}`)} 2>&1; echo exit $?`,
+      );
+
+      expect(said).to.contain("## A calm day: passed").and.contain("## Taking back the roles: passed");
+      expect(said).to.match(/## Every rung: not run\s+Breakwater has no reader/);
+      expect(said).to.match(/PEARL .* fell in hour \d+, from 80\.0 %/);
+    });
+
     it("ends with its own nodes lowering its LTV, by the manual's lines", () => {
       const [, lines = ""] =
         /### Let real nodes[^]*?```bash\n([^]*?)```/.exec(read("docs/your-own-market.md")) ?? [];

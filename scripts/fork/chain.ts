@@ -1,0 +1,161 @@
+// A local chain that begins with the source's state. Anybody can send in anybody's name on it.
+import { randomBytes } from "node:crypto";
+import { HDNodeWallet, Mnemonic, parseEther, toBeHex, toQuantity } from "ethers";
+import { ChainError } from "../../committee/chain/errors.ts";
+import { MULTICALL } from "../../committee/chain/multicall.ts";
+import { MULTICALL_CODE } from "../../committee/lib/bytecode.ts";
+import type { View } from "../../committee/lib/calls.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { tokenAbi } from "../../committee/lib/token.ts";
+import { openChain } from "../command-line/chain.ts";
+import { skipStackTraces, startChain } from "../demo/stage/chain.ts";
+import { serveRpc } from "../demo/stage/rpc.ts";
+import { DevError } from "../dev/ports.ts";
+import type { Source } from "./source.ts";
+import { createViews } from "./views.ts";
+
+/** In the order of Hardhat's accounts. A script deploys with the first. */
+const ROLES = ["deployer", "visitor", "keeper", "pricer", "tester", "attacker", "delegate"] as const;
+
+/** Fees are estimated from the newest blocks, and none of those may be the source's. */
+const FIRST_BLOCKS = 24;
+/** The seconds of a block, as on Ethereum. */
+export const BLOCK_S = 12;
+const GAS_MONEY = parseEther("10000");
+
+export interface Transaction {
+  readonly target: string;
+  readonly data: string;
+  readonly value?: bigint | undefined;
+}
+
+export type Fork = Awaited<ReturnType<typeof startFork>>;
+
+/** Nobody else knows these keys. A second run gets the same ones, so it deploys to addresses that the cache knows. */
+function readPhrase({ cache }: Source): string {
+  const phrase =
+    (cache.get("accounts", "phrase") as string | undefined) ?? Mnemonic.entropyToPhrase(randomBytes(16));
+  cache.put("accounts", [["phrase", phrase]]);
+
+  return phrase;
+}
+
+export async function startFork(source: Source, port: number) {
+  const views = createViews(source);
+  const phrase = readPhrase(source);
+  const root = HDNodeWallet.fromPhrase(phrase, undefined, "m/44'/60'/0'/0");
+  const accounts = Object.fromEntries(ROLES.map((role, index) => [role, root.deriveChild(index)]));
+  for (const { address } of Object.values(accounts)) views.forget(address);
+
+  // With another id, no transaction and no signature of the fork is valid on the source.
+  const chainId = source.chainId === 31_337 ? 1_337 : 31_337;
+  const upstream = await serveRpc(views.upstream, 0);
+  skipStackTraces();
+  const chain = await startChain(source.block.time, port, {
+    chainId,
+    url: `http://127.0.0.1:${upstream.port}`,
+    blockNumber: source.block.number,
+    accounts: { mnemonic: phrase, count: ROLES.length },
+    serve: views.serve,
+  });
+
+  const request = (method: string, ...params: unknown[]): Promise<unknown> =>
+    chain.connection.provider.request({ method, params });
+  for (let block = 1; block <= FIRST_BLOCKS; block++) await chain.mineAt(source.block.time + block);
+  await request("hardhat_setCode", MULTICALL, MULTICALL_CODE);
+
+  const reader = await openChain(chain.httpUrl, undefined);
+
+  /** Null if the call reverts. It changes nothing. */
+  async function tryCall(from: string, { target, data, value = 0n }: Transaction): Promise<Hex | null> {
+    const call = { from, to: target, data, value: toQuantity(value) };
+
+    try {
+      return (await reader.rpc.send("eth_call", [call, "latest"], reader.signal)) as Hex;
+    } catch (error) {
+      const isOfCall = error instanceof ChainError && ["CALL_REVERTED", "RPC_REFUSED"].includes(error.code);
+      if (isOfCall) return null;
+      throw error;
+    }
+  }
+
+  const tryView = async <Answer>(view: View<Answer>): Promise<Answer | null> =>
+    view.decode(await tryCall(MULTICALL, view));
+
+  return {
+    ...chain,
+    source,
+    accounts: accounts as Readonly<Record<(typeof ROLES)[number], HDNodeWallet>>,
+    reader,
+    request,
+    forget: views.forget,
+    tryCall,
+    tryView,
+
+    async view<Answer>(view: View<Answer>): Promise<Answer> {
+      const answer = await tryView(view);
+      if (answer === null) throw new DevError(`${view.target} does not answer ${view.name}() on the fork.`);
+
+      return answer;
+    },
+
+    /** As the real chain answers, where Breakwater is not deployed. */
+    async viewOnSource<Answer>(view: View<Answer>): Promise<Answer> {
+      const answer = view.decode(
+        (await source.request("eth_call", [{ to: view.target, data: view.data }, "latest"])) as Hex,
+      );
+      if (answer === null) throw new DevError(`${view.target} does not answer ${view.name}() on the source.`);
+
+      return answer;
+    },
+
+    /** Sends in the name of any account, for no fee. Resolves with the transaction's hash. */
+    async sendAs(from: string, { target, data, value = 0n }: Transaction): Promise<string> {
+      await request("hardhat_impersonateAccount", from);
+
+      try {
+        const transaction = { from, to: target, data, value: toQuantity(value), gasPrice: "0x0" };
+        return (await request("eth_sendTransaction", transaction)) as string;
+      } catch (error) {
+        throw new DevError(
+          `The call ${data.slice(0, 10)} of ${from} to ${target} fails: ${messageOf(error)}`,
+          error,
+        );
+      } finally {
+        await request("hardhat_stopImpersonatingAccount", from);
+      }
+    },
+
+    /** For an account whose key was made for this run. */
+    async fund(address: string): Promise<void> {
+      views.forget(address);
+      await request("hardhat_setBalance", address, toQuantity(GAS_MONEY));
+    },
+
+    /** Gives tokens to an account that has none, by writing its balance. Resolves with false if the token keeps that elsewhere. */
+    async giveTokens(token: string, holder: string, amount: bigint): Promise<boolean> {
+      const balanceOf = tokenAbi.at(token).balanceOf(holder);
+      const options = { disableMemory: true, disableStorage: true };
+      const { structLogs } = (await request(
+        "debug_traceCall",
+        { to: token, data: balanceOf.data },
+        "latest",
+        options,
+      )) as {
+        readonly structLogs: readonly { readonly op: string; readonly stack: readonly string[] }[];
+      };
+
+      for (const { stack } of structLogs.filter(({ op }) => op === "SLOAD").reverse()) {
+        const slot = toQuantity(BigInt(`0x${stack.at(-1)?.replace(/^0x/, "") ?? "0"}`));
+        const before = await request("eth_getStorageAt", token, slot, "latest");
+
+        await request("hardhat_setStorageAt", token, slot, toBeHex(amount, 32));
+        if (((await tryView(balanceOf)) ?? 0n) >= amount) return true;
+        await request("hardhat_setStorageAt", token, slot, before);
+      }
+
+      return false;
+    },
+  };
+}

@@ -1,0 +1,69 @@
+// Moves the fork's time, and waits until the nodes have done what each round asks of them.
+import type { PageState } from "../../committee/page/types.ts";
+import { HOUR_S } from "../market-data/hours.ts";
+import { BLOCK_S } from "./chain.ts";
+import type { HourlyChange } from "./market.ts";
+import { startCommittee } from "./nodes.ts";
+import type { System } from "./system.ts";
+
+export type Clock = Awaited<ReturnType<typeof startNodes>>;
+
+/** Starts the nodes in a new round, since they cannot read one that began before the deployment. Resolves once that is over. */
+export async function startNodes(system: System) {
+  const { fork, market, deployment, dao } = system;
+  const marketRound = deployment?.input.parameters.oracle.roundLength;
+  const stepS = Math.min(HOUR_S, marketRound ?? HOUR_S, dao?.roundLength ?? HOUR_S);
+
+  /** A round begins with its first block, so that block must be new. */
+  const findStep = async (step: number, least = 0): Promise<number> =>
+    step * Math.ceil(Math.max((await fork.now()) + 2, least) / step);
+
+  await market.passTo(await findStep(HOUR_S));
+  const committee = await startCommittee(fork, system.committee);
+
+  async function awaitRound(): Promise<void> {
+    const time = market.pricedAt;
+
+    for (const event of marketRound === undefined ? [] : ["hooks.finished", "keeping.finished"])
+      await committee.awaitEvent(event, Math.floor(time / (marketRound ?? HOUR_S)));
+    if (dao !== null) await committee.awaitEvent("proposals.finished", Math.floor(time / dao.roundLength));
+  }
+
+  async function passTo(time: number, change?: HourlyChange): Promise<void> {
+    await market.passTo(time, change);
+    await awaitRound();
+  }
+
+  await awaitRound().catch(async (error: unknown) => {
+    await committee.stop("node");
+    throw error;
+  });
+
+  return {
+    committee,
+
+    /** The proposals as the first node shows them. */
+    readVotes: async (): Promise<PageState["votes"]> =>
+      ((await (await fetch(`${committee.pageUrl}/api/state`)).json()) as PageState).votes,
+
+    /** To the next full hour, which is calm unless `change` says otherwise. */
+    passHour: async (change?: HourlyChange): Promise<void> => passTo(await findStep(HOUR_S), change),
+
+    /** To the first round from this time on, in unix seconds. */
+    skipTo: async (time = 0): Promise<void> => passTo(await findStep(stepS, time)),
+
+    /** To the first round from this point of the governor's clock on. */
+    async reach(timepoint: bigint): Promise<void> {
+      const time = await fork.holdHead(() => dao?.approach(timepoint) ?? Promise.resolve(0));
+      await passTo(await findStep(stepS, time));
+    },
+
+    /** Mines the next block, and resolves with its number. With `hasPrices`, each feed has a new round in it. */
+    async mine(hasPrices = false): Promise<number> {
+      const time = (await fork.now()) + BLOCK_S;
+      await (hasPrices ? market.passTo(time) : fork.mineAt(time));
+
+      return Number(await fork.request("eth_blockNumber"));
+    },
+  };
+}

@@ -1,0 +1,100 @@
+// Deploys on the fork with `deploy`, and executes what that asks of others in their names.
+import { existsSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { parseUnits } from "ethers";
+import { readJsonFile } from "../../committee/lib/json-file.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { readNetworkParameters } from "../deploy/network-parameters.ts";
+import type { Step } from "../deploy/plan.ts";
+import { writeJson } from "../deploy/record.ts";
+import { writeKey } from "../dev/deployment.ts";
+import { DevError } from "../dev/ports.ts";
+import type { Fork } from "./chain.ts";
+import { runBreakwater } from "./commands.ts";
+import { createMembers } from "./nodes.ts";
+import type { ForkMember } from "./nodes.ts";
+import { fitToFork, listModels } from "./parameters.ts";
+import type { Parameters } from "./parameters.ts";
+
+// All paths are relative to the run's folder, which is the working directory.
+
+const PARAMETERS_FILE = "deployments/parameters/fork.json";
+const FOLDER = "deployments/fork";
+const PROPOSAL_FOLDERS = ["proposal", "dao-proposal"].map((name) => join(FOLDER, name));
+
+/** A large pool's policies take several proposals. */
+const MOST_PROPOSALS = 20;
+
+export interface Deployed {
+  readonly parameters: Parameters;
+  /** The copy that stands on the fork. */
+  readonly parametersFile: string;
+  readonly recordFile: string;
+  readonly members: readonly ForkMember[];
+  /** Set where a script has deployed. */
+  readonly grants?: readonly Grant[];
+}
+
+/** A call with which the pool's owner gives an adapter a role. */
+export type Grant = Pick<Step, "title" | "by" | "to" | "data"> & Partial<Pick<Step, "isDone">>;
+
+interface ProposalFile {
+  readonly executor: string;
+  readonly calls: readonly { readonly to: string; readonly data: string }[];
+}
+
+export async function deployParameters(fork: Fork, parameters: Parameters, home: string): Promise<Deployed> {
+  const members = await createMembers(fork, listModels(parameters, home));
+  writeJson(PARAMETERS_FILE, fitToFork(parameters, fork.chainId, members));
+
+  try {
+    if (!parameters.isGateAlone) await giveBonds(fork, members.length);
+    await carryOut(fork);
+  } catch (error) {
+    throw new DevError(messageOf(error).replaceAll(PARAMETERS_FILE, parameters.file), error);
+  }
+
+  return {
+    parameters,
+    parametersFile: PARAMETERS_FILE,
+    recordFile: join(FOLDER, "deployment.json"),
+    members,
+  };
+}
+
+async function giveBonds(fork: Fork, members: number): Promise<void> {
+  const { parameters, tokens } = readNetworkParameters(PARAMETERS_FILE);
+  const { token: symbol, minimumBond } = parameters.bonds;
+  const amount = parseUnits(String(minimumBond * members), parameters.reserves[symbol]?.decimals);
+
+  await giveDeployer(fork, tokens[symbol] ?? "", amount);
+}
+
+export async function giveDeployer(fork: Fork, token: string, amount: bigint): Promise<void> {
+  if (await fork.giveTokens(token, fork.accounts.deployer.address, amount)) return;
+
+  throw new DevError(
+    `The fork cannot give the members the token ${token} for their bonds: name a plain ERC-20 token in bonds.token.`,
+  );
+}
+
+async function carryOut(fork: Fork): Promise<void> {
+  const options = ["--parameters", PARAMETERS_FILE, "--rpc", fork.httpUrl];
+  const key = writeKey("deployer", fork.accounts.deployer);
+
+  for (let round = 0; round < MOST_PROPOSALS; round++) {
+    await runBreakwater(["deploy", ...options, "--key", key, "--send"]);
+
+    const written = PROPOSAL_FOLDERS.filter((folder) => existsSync(folder));
+    if (written.length === 0) break;
+
+    for (const folder of written) {
+      const { executor, calls } = readJsonFile(join(folder, "calls.json")).json as ProposalFile;
+      for (const { to, data } of calls) await fork.sendAs(executor, { target: to, data });
+
+      rmSync(folder, { recursive: true });
+    }
+  }
+
+  await runBreakwater(["check", ...options]);
+}

@@ -1,0 +1,191 @@
+// The world outside a forked pool: what each asset costs, and the feeds that report it.
+import type { Hex } from "../../committee/lib/hex.ts";
+import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
+import type { Fork } from "./chain.ts";
+import { encodePush, sendPushes } from "./feeds.ts";
+
+/** So many hours of all feeds fit into one transaction. */
+const HOURS_AT_ONCE = 48;
+
+export interface Feed {
+  readonly address: Hex;
+  /** Its answer at the fork. */
+  readonly start: number;
+  /** Its real hourly answers before the fork, as far as they were read. */
+  readonly closes: readonly (number | null)[];
+  /** Of a reference price: the feeds whose levels, multiplied, are its own. */
+  readonly follows?: readonly Feed[];
+}
+
+export interface Asset {
+  readonly symbol: string;
+  readonly token: Hex;
+  /** The feed with which the pool's price is moved; null if there is none. */
+  readonly lever: Feed | null;
+  /** All feeds that raise the pool's price of it. */
+  readonly drivers: readonly Feed[];
+  /** The feed that the models read; null if no score is about its price. */
+  readonly scored: Feed | null;
+  /** The feeds that the tripwires hold the pool's price against. */
+  readonly references: readonly Hex[];
+}
+
+interface Quote {
+  /** The market's price, as a multiple of that at the fork. */
+  readonly level: number;
+  /** What the feed reports in its place, while it is stuck or wrong. */
+  readonly wrongLevel: number | null;
+}
+
+const AT_FORK: Quote = { level: 1, wrongLevel: null };
+
+/** By what an hour multiplies a feed's price. Hours count from 1970. */
+export type HourlyChange = (feed: Feed, hour: number) => number;
+
+/** The logarithms of the hourly changes. An hour without a price changes nothing. */
+export const listReturns = ({ closes }: Pick<Feed, "closes">): readonly number[] =>
+  closes.slice(1).map((close, place) => Math.log((close ?? NaN) / (closes[place] ?? NaN)) || 0);
+
+/** The calmest whole day in ether's real history. Its drift is taken out, so that a skipped month liquidates nobody. */
+function replayCalmestDay(ether: Feed | null): HourlyChange {
+  const returns = listReturns(ether ?? { closes: [] });
+  const days = returns.map((_, first) => {
+    const isWhole =
+      ether?.closes.slice(first, first + DAY_HOURS + 1).filter(Boolean).length === DAY_HOURS + 1;
+    const day = returns.slice(first, first + DAY_HOURS);
+
+    return isWhole ? day.reduce((sum, one) => sum + one * one, 0) : Infinity;
+  });
+  const first = days.indexOf(Math.min(...days));
+
+  return (feed, hour) => {
+    const day = listReturns({ closes: feed.closes.slice(first, first + DAY_HOURS + 1) });
+    const drift = day.reduce((sum, one) => sum + one, 0) / DAY_HOURS;
+
+    return Math.exp((day[hour % DAY_HOURS] ?? 0) - drift);
+  };
+}
+
+export class ForkMarket {
+  readonly assets: readonly Asset[];
+  /** The feed of ether that every model reads; null without a pool. */
+  readonly ether: Feed | null;
+  readonly #fork: Fork;
+  readonly #feeds: readonly Feed[];
+  readonly #calmHour: HourlyChange;
+  #quotes = new Map<Feed, Quote>();
+  #pricedAt: number;
+
+  /** @param pricedAt No feed has a later round. */
+  constructor(
+    fork: Fork,
+    feeds: readonly Feed[],
+    assets: readonly Asset[],
+    ether: Feed | null,
+    pricedAt: number,
+  ) {
+    this.assets = assets;
+    this.ether = ether;
+    this.#fork = fork;
+    this.#feeds = feeds;
+    this.#calmHour = replayCalmestDay(ether);
+    this.#pricedAt = pricedAt;
+  }
+
+  get pricedAt(): number {
+    return this.#pricedAt;
+  }
+
+  /** The market's price of a feed, as a multiple of that at the fork. */
+  levelOf(feed: Feed): number {
+    return feed.follows?.reduce((level, one) => level * this.levelOf(one), 1) ?? this.#quoteOf(feed).level;
+  }
+
+  isWrong({ lever }: Asset): boolean {
+    return lever !== null && this.#quoteOf(lever).wrongLevel !== null;
+  }
+
+  /** The asset, and all others whose price in the pool moves with it. */
+  listLinked({ lever }: Asset): readonly Asset[] {
+    return this.assets.filter(({ drivers }) => lever !== null && drivers.includes(lever));
+  }
+
+  /** The feeds show the move with their next round. */
+  move({ lever, scored }: Asset, factor: number): void {
+    for (const feed of new Set([lever, scored])) if (feed !== null) this.#multiply(feed, factor);
+  }
+
+  /** From its next round on, the pool's feed repeats this multiple of the present price. Null mends it. */
+  setWrong({ lever }: Asset, factor: number | null): void {
+    if (lever === null) return;
+
+    const { level } = this.#quoteOf(lever);
+    this.#quotes.set(lever, { level, wrongLevel: factor === null ? null : level * factor });
+  }
+
+  /** Resolves with what takes the prices back to those of now. */
+  save(): () => void {
+    const quotes = new Map(this.#quotes);
+    const pricedAt = this.#pricedAt;
+
+    return () => {
+      this.#quotes = quotes;
+      this.#pricedAt = pricedAt;
+    };
+  }
+
+  /** Gives each feed a round for every full hour up to this time, and one for the time itself. The last block carries that time. */
+  async passTo(time: number, change = this.#calmHour): Promise<void> {
+    const times: number[] = [];
+    for (let hour = Math.floor(this.#pricedAt / HOUR_S) + 1; hour * HOUR_S < time; hour++)
+      times.push(hour * HOUR_S);
+    times.push(time);
+
+    // Nodes would begin a round at each block between.
+    const lastPart = Math.max(0, times.length - HOURS_AT_ONCE);
+    if (lastPart > 0) {
+      await this.#fork.holdHead(async () => {
+        for (let first = 0; first < lastPart; first += HOURS_AT_ONCE)
+          await this.#write(times.slice(first, Math.min(first + HOURS_AT_ONCE, lastPart)), change);
+      });
+    }
+
+    await this.#write(times.slice(lastPart), change);
+  }
+
+  async #write(times: readonly number[], change: HourlyChange): Promise<void> {
+    const rounds = times.map((time) => {
+      for (const feed of this.#feeds)
+        if (time % HOUR_S === 0 && feed.follows === undefined)
+          this.#multiply(feed, change(feed, time / HOUR_S));
+
+      return this.#feeds.map((feed) => ({ answer: this.#answerOf(feed), updatedAt: BigInt(time) }));
+    });
+    const pushes = this.#feeds.map(({ address }, place) =>
+      encodePush(
+        address,
+        rounds.flatMap((ofTime) => ofTime[place] ?? []),
+      ),
+    );
+
+    this.#pricedAt = times.at(-1) ?? this.#pricedAt;
+    // Blocks that were mined in bulk may be later than the hours that they skipped.
+    await this.#fork.setNextTime(Math.max(this.#pricedAt, await this.#fork.now()));
+    await sendPushes(this.#fork, pushes);
+  }
+
+  #answerOf(feed: Feed): bigint {
+    const level = this.#quoteOf(feed).wrongLevel ?? this.levelOf(feed);
+
+    return BigInt(Math.max(1, Math.round(feed.start * level)));
+  }
+
+  #quoteOf(feed: Feed): Quote {
+    return this.#quotes.get(feed) ?? AT_FORK;
+  }
+
+  #multiply(feed: Feed, factor: number): void {
+    const quote = this.#quoteOf(feed);
+    this.#quotes.set(feed, { ...quote, level: quote.level * factor });
+  }
+}

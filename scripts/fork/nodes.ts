@@ -1,0 +1,165 @@
+// The fork's committee: real nodes on the node.json that `config` writes, with the waits of a chain on which hours take seconds.
+import { existsSync, globSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { configure } from "../../committee/commands/setup.ts";
+import type { TripwiresState } from "../../committee/jobs/tripwires/types.ts";
+import { SHARING_CORES } from "../demo/stage/committee.ts";
+import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startTogether } from "../demo/stage/members.ts";
+import type { Member } from "../demo/stage/members.ts";
+import { writeKey } from "../dev/deployment.ts";
+import { memberFileOf } from "../dev/nodes.ts";
+import { DevError, HOST } from "../dev/ports.ts";
+import type { Fork } from "./chain.ts";
+
+/** The waits for other members end as soon as all have spoken. A first round reads the source, which may take minutes. */
+const TIMING = {
+  pollMs: 250,
+  revealDelayMs: 20_000,
+  graceMs: 15_000,
+  stageMs: 2_000,
+  roundTimeoutMs: 600_000,
+  rpcTimeoutMs: 120_000,
+  stallMs: STALL_MS,
+};
+const HOOKS_STAGE_MS = 200;
+const POLL_MS = 20;
+const STUCK_MS = 900_000;
+
+export interface ForkMember extends Omit<Member, "model"> {
+  /** A name or a folder; undefined for the one that the committee lists. */
+  readonly model: string | undefined;
+}
+
+export async function createMembers(fork: Fork, models: readonly string[]) {
+  const members = await makeMembers(resolve(), readModels(), models.length);
+
+  for (const member of members) {
+    const { signer, gasPayer: gas, peer } = member;
+    writeFileSync(
+      memberFileOf(member),
+      JSON.stringify({ signer, gas, publicKey: peer.publicKey, address: peer.address }),
+    );
+
+    fork.forget(signer);
+    await fork.fund(gas);
+  }
+
+  return members.map((member) => ({ ...member, model: models[member.index] ?? "" }));
+}
+
+export interface CommitteeSetup {
+  readonly recordFile: string;
+  readonly members: readonly ForkMember[];
+  readonly hasPool: boolean;
+  /** By token, the reference prices that the tripwires get. */
+  readonly references: Readonly<Record<string, { readonly feeds: readonly string[] }>>;
+  /** No loan of the pool is older. */
+  readonly firstBlock: number;
+}
+
+/** What is changed in the node.json that `config` writes. */
+type Sections = Readonly<Partial<Record<"hooks" | "ledger" | "tripwires" | "deleverager", object>>> & {
+  readonly pools?: readonly object[];
+};
+
+async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMember): Promise<object> {
+  const out = join(member.name, "config.json");
+  if (!existsSync(out)) {
+    await configure({
+      deployment: setup.recordFile,
+      members: setup.members.map(memberFileOf),
+      model: setup.hasPool ? member.model : undefined,
+      rpc: [fork.wsUrl],
+      keys: join(member.name, "keys"),
+      out,
+    });
+  }
+
+  const config = JSON.parse(readFileSync(out, "utf8")) as Sections;
+  const { hooks, ledger, tripwires, deleverager, pools } = config;
+  const isFirst = member.index === 0;
+
+  return {
+    ...config,
+    name: member.name,
+    keys: PLAIN_KEYS,
+    timing: TIMING,
+    http: { listen: `${HOST}:${member.httpPort}` },
+    hooks: hooks && { ...hooks, stageMs: HOOKS_STAGE_MS },
+    ledger: ledger && { ...ledger, keep: isFirst },
+    tripwires: tripwires && { ...tripwires, assets: setup.references },
+    pools: pools?.map((pool) => ({ ...pool, fromBlock: setup.firstBlock })),
+    ...(isFirst && {
+      page: { listen: `${HOST}:${member.pagePort}` },
+      deleverager: deleverager && { ...deleverager, keeper: writeKey("keeper", fork.accounts.keeper) },
+    }),
+  };
+}
+
+export type Committee = Awaited<ReturnType<typeof startCommittee>>;
+
+/** The nodes share one process. The first also serves the page, keeps the ledger and runs the keeper. */
+export async function startCommittee(fork: Fork, setup: CommitteeSetup) {
+  const { members } = setup;
+  const configs = await Promise.all(members.map((member) => describeNode(fork, setup, member)));
+  const nodes = startTogether(members, ({ index }) => configs[index] ?? {}, SHARING_CORES);
+
+  /** Rejects if the nodes have ended. */
+  function requireRunning(): void {
+    const ended = nodes.find((node) => !node.isAlive());
+    if (ended !== undefined)
+      throw new DevError(
+        `The nodes have ended (${ended.lastWords() || "without a word"}): read ${resolve(ended.logFile)}.`,
+      );
+  }
+
+  async function waitFor(work: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
+    const end = performance.now() + STUCK_MS;
+
+    while (!(await isDone())) {
+      await delay(POLL_MS);
+      requireRunning();
+      if (performance.now() > end)
+        throw new DevError(
+          `The nodes have not finished ${work} in ${STUCK_MS / 60_000} minutes: read ${resolve("node-*")}.`,
+        );
+    }
+  }
+
+  async function readTripwires({ httpPort }: ForkMember): Promise<TripwiresState | undefined> {
+    const answer = await fetch(`http://${HOST}:${httpPort}/status`).catch(() => null);
+
+    return ((await answer?.json()) as { readonly tripwires?: TripwiresState } | undefined)?.tripwires;
+  }
+
+  await waitFor("their start", () => nodes.every((node) => node.saidLast("node.ready") !== undefined));
+
+  return {
+    pageUrl: `http://${HOST}:${members[0]?.pagePort ?? 0}`,
+    requireRunning,
+
+    /** Waits until every node has logged the event for this round or a later one. */
+    awaitEvent: (event: string, round: number): Promise<void> =>
+      waitFor(event, () => nodes.every((node) => Number(node.saidLast(event)?.round) >= round)),
+
+    /** Waits until every node's tripwires have looked at the block. Resolves with what the first one shows. */
+    async awaitLooks(block: number): Promise<TripwiresState> {
+      let states: (TripwiresState | undefined)[] = [];
+      await waitFor("their look at a block", async () => {
+        states = await Promise.all(members.map(readTripwires));
+        return states.every((state) => (state?.block ?? 0) >= block);
+      });
+
+      return states[0] as TripwiresState;
+    },
+
+    /** Keeps the logs under this name, and lets the next start begin with empty stores. */
+    async stop(name: string): Promise<void> {
+      await nodes[0]?.stop();
+
+      for (const { logFile } of nodes) renameSync(logFile, logFile.replace(/node\.log$/, `${name}.log`));
+      for (const file of globSync("node-*/*.sqlite*")) rmSync(file);
+    },
+  };
+}

@@ -1,0 +1,214 @@
+// Breakwater on a fork of a real chain: deployed, with the pool's feeds in hand, and ready for its nodes.
+import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { resolve } from "node:path";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import { readJsonFile } from "../../committee/lib/json-file.ts";
+import { usdIn, usedBy } from "../../committee/pool/loan.ts";
+import type { PoolBook } from "../../committee/pool/reader.ts";
+import { count, several, usd } from "../assess/words.ts";
+import { printable, say } from "../command-line/terminal.ts";
+import { readGateParameters } from "../deploy/gate-parameters.ts";
+import { openGate } from "../deploy/gate.ts";
+import { openDeployment } from "../deploy/open.ts";
+import type { OpenDeployment } from "../deploy/open.ts";
+import { writeJson } from "../deploy/record.ts";
+import { DevError } from "../dev/ports.ts";
+import { startFork } from "./chain.ts";
+import type { Fork } from "./chain.ts";
+import { openDao } from "./dao.ts";
+import { deployParameters } from "./deployment.ts";
+import type { Deployed } from "./deployment.ts";
+import { openPool } from "./loans.ts";
+import type { ForkPool } from "./loans.ts";
+import { ForkMarket } from "./market.ts";
+import type { CommitteeSetup } from "./nodes.ts";
+import type { ForkOptions } from "./options.ts";
+import { findParameters } from "./parameters.ts";
+import { deployByScript } from "./script.ts";
+import { Source } from "./source.ts";
+import { takeOverFeeds } from "./take-over.ts";
+
+const CACHE_FOLDER = ".breakwater/forks";
+/** Of each lent asset: a million dollars, with eight decimals. */
+const KEEPER_CAPITAL = 10n ** 14n;
+
+export type System = Awaited<ReturnType<typeof openSystem>>;
+
+/**
+ * Opens the source, makes `folder` anew and the working directory, and runs the action on the deployed system. Rejects as soon
+ * as the source fails.
+ */
+export async function withSystem<Result>(
+  options: ForkOptions,
+  place: { readonly folder: string; readonly port: number },
+  action: (system: System) => Promise<Result>,
+): Promise<Result> {
+  const home = resolve();
+  const own = options.parameters ?? options.script;
+  if (own !== undefined && resolve(own).startsWith(`${resolve(place.folder)}/`))
+    throw new DevError(
+      `${own} is in ${place.folder}/, which this command replaces: move it somewhere else first.`,
+    );
+
+  if (own !== undefined && !existsSync(own)) throw new DevError(`There is no ${own}: correct its path.`);
+
+  const source = await Source.open(options.fork, options.block, resolve(CACHE_FOLDER));
+  say(`Forking chain ${source.chainId} at block ${count(source.block.number)}.`);
+
+  rmSync(place.folder, { recursive: true, force: true });
+  mkdirSync(place.folder, { recursive: true });
+  process.chdir(place.folder);
+
+  const run = async (): Promise<Result> => action(await openSystem(options, source, home, place.port));
+  return Promise.race([source.failure, run()]);
+}
+
+async function openSystem(options: ForkOptions, source: Source, home: string, port: number) {
+  const { script } = options;
+  const parameters = script === undefined ? await findParameters(options, source, home) : null;
+  const fork = await startFork(source, port);
+
+  say(
+    `Deploying ${printable(parameters?.file ?? script ?? "")} on the fork, and granting its roles in the owner's name.`,
+  );
+  const deployed = await (parameters === null
+    ? deployByScript(fork, script ?? "", home)
+    : deployParameters(fork, parameters, home));
+  const { deployment, plan, gate } = await openDeployed(fork, deployed);
+  requireNamed(options, deployed, deployment, gate?.governor);
+
+  const pool = deployment && (await openPool(fork, deployed.recordFile));
+  const book = pool && (await readLoans(pool));
+  if (book !== null && deployment?.breakwater.deleverager) await fundKeeper(fork, book);
+  const market = await openMarket(fork, deployed, deployment, pool, options);
+
+  const references = market.assets.flatMap(({ token, references: feeds }) =>
+    feeds.length > 0 ? [[token, { feeds }] as const] : [],
+  );
+  const committee: CommitteeSetup = {
+    ...deployed,
+    hasPool: deployment !== null,
+    references: Object.fromEntries(references),
+    firstBlock: pool?.firstBlock ?? 0,
+  };
+
+  return {
+    fork,
+    parameters: deployed.parameters,
+    parametersFile: deployed.parametersFile,
+    recordFile: deployed.recordFile,
+    /** Null for a gate alone. */
+    deployment,
+    /** Null also where Breakwater has no reader of the pool. */
+    pool,
+    /** Its loans at the fork. */
+    book,
+    market,
+    /** Null unless a DAO's own governor is gated. */
+    dao: gate && (await openDao(fork, plan, gate)),
+    committee,
+    /** All steps that took another's right than the deployer's. */
+    grants:
+      deployed.grants ??
+      deployment?.plan.steps.filter(({ by }) => by !== null && by !== deployment.deployer) ??
+      [],
+    /** The assets that cannot be moved or scored, a sentence each. */
+    gaps: describeGaps(deployed, deployment, market),
+  };
+}
+
+async function openDeployed({ httpUrl }: Fork, { parameters, parametersFile }: Deployed) {
+  if (parameters.isGateAlone) {
+    const { plan, canceller } = await openGate(readGateParameters(parametersFile), httpUrl);
+    return { deployment: null, plan, gate: canceller };
+  }
+
+  const deployment = await openDeployment(parametersFile, httpUrl, undefined);
+  return { deployment, plan: deployment.plan, gate: deployment.breakwater.canceller };
+}
+
+/** A file that is about something else than the options must not pass for their rehearsal. */
+function requireNamed(
+  options: ForkOptions,
+  { parameters }: Deployed,
+  deployment: OpenDeployment | null,
+  governor?: string,
+): void {
+  const { address, target } = deployment?.input.protocol ?? {};
+  const guarded = { pool: [address, target], governor: [governor] };
+
+  for (const name of ["pool", "governor"] as const) {
+    const wanted = options[name];
+    if (wanted === undefined || guarded[name].some((one) => one?.toLowerCase() === wanted.toLowerCase()))
+      continue;
+
+    throw new DevError(
+      `${parameters.file} is not about the ${name} ${wanted}: correct --${name}, or name another file.`,
+    );
+  }
+}
+
+async function readLoans(pool: ForkPool) {
+  say("Reading the pool's loans.");
+  const book = await pool.readBook();
+
+  const debtUsd = book.loans.reduce((sum, { debt, share = 1 }) => sum + share * usdIn(debt), 0);
+  say(
+    [
+      `Found ${several(book.loans.length, "loan")} with ${usd(debtUsd)} of debt.`,
+      ...(book.doubts ?? []),
+    ].join(" "),
+  );
+  return book;
+}
+
+/** The fork cannot move an exchange, so the keeper repays with tokens of its own. */
+async function fundKeeper(fork: Fork, { assets, loans }: PoolBook): Promise<void> {
+  for (const place of usedBy(loans, ["debt"])) {
+    const owed = assets[place];
+    if (owed !== undefined && owed.price > 0n)
+      await fork.giveTokens(
+        owed.asset,
+        fork.accounts.keeper.address,
+        (KEEPER_CAPITAL * owed.unit) / owed.price,
+      );
+  }
+}
+
+async function openMarket(
+  fork: Fork,
+  { recordFile }: Deployed,
+  deployment: OpenDeployment | null,
+  pool: ForkPool | null,
+  options: ForkOptions,
+) {
+  if (deployment === null) return new ForkMarket(fork, [], [], null, await fork.now());
+
+  say("Taking over the pool's feeds, with their real history.");
+  const { market, panel } = await takeOverFeeds(fork, deployment, pool, options.feed);
+
+  // `config` knows these feeds only for real chains.
+  const record = readJsonFile(recordFile).json as { readonly feeds?: object };
+  writeJson(recordFile, { ...record, feeds: { ...record.feeds, ...panel } });
+  return market;
+}
+
+function describeGaps(
+  { parameters }: Deployed,
+  deployment: OpenDeployment | null,
+  { assets }: ForkMarket,
+): readonly string[] {
+  const guarded = new Set(deployment?.breakwater.guarded.map(({ asset }) => lowerHex(asset)));
+
+  return assets.flatMap(({ symbol, token, lever, scored }) => {
+    const note = parameters.json.notes?.[symbol]?.replace(/^(?:left out|guarded)\. /, "");
+    const unscored = guarded.has(token) ? "has no score of its price" : "has no policy";
+
+    return [
+      ...(scored === null ? [`${symbol} ${unscored}. ${note ?? "The parameters give it none."}`] : []),
+      ...(lever === null && guarded.has(token)
+        ? [`${symbol} cannot be moved: none of the feeds that were found changes the pool's price of it.`]
+        : []),
+    ];
+  });
+}

@@ -1,0 +1,248 @@
+// Takes over the feeds behind a forked pool, and finds out by trial which of its prices each one moves.
+import { dataSlice, id as hashOfText } from "ethers";
+import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
+import { marketOf } from "../../committee/jobs/tripwires/rules.ts";
+import type { Watcher } from "../../committee/jobs/tripwires/watcher.ts";
+import type { Call } from "../../committee/lib/calls.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { ask } from "../../committee/pool/gauge.ts";
+import { candidatesOf } from "../assess/chain/history.ts";
+import { watchPool } from "../assess/chain/tripwires.ts";
+import { openChain } from "../command-line/chain.ts";
+import { startProgress } from "../command-line/terminal.ts";
+import { serveRpc } from "../demo/stage/rpc.ts";
+import type { OpenDeployment } from "../deploy/open.ts";
+import { DevError } from "../dev/ports.ts";
+import type { Fork } from "./chain.ts";
+import { copyFeed, encodePush, placeFeed } from "./feeds.ts";
+import type { ForkPool } from "./loans.ts";
+import { ForkMarket } from "./market.ts";
+import type { Asset, Feed } from "./market.ts";
+import type { ForkOptions } from "./options.ts";
+import { toRpcSource } from "./views.ts";
+
+/** A trial raises a feed by this factor. Oracles that compare several sources refuse a larger step. */
+const TRIAL_FACTOR = 1.002;
+/** A price that changes by less has only gathered interest. */
+const SAME_PRICE = 1e-4;
+const FEED_DECIMALS = 8;
+
+/** An asset of the pool or of the parameters. */
+interface Candidate {
+  readonly symbol: string;
+  readonly token: Hex;
+  readonly scored: Hex | undefined;
+  /** The feeds that were found behind the pool's price. */
+  readonly legs: readonly Hex[];
+  readonly secondFeeds: readonly Hex[];
+  readonly exchanges: readonly Hex[];
+}
+
+function listCandidates({ input, breakwater }: OpenDeployment, pool: ForkPool | null): readonly Candidate[] {
+  const { protocol, parameters } = input;
+  const scoredFeeds = [
+    ...breakwater.markets,
+    ...breakwater.forecasts.filter(({ section }) => section === "pegs"),
+  ];
+  const listed = Object.entries(protocol.tokens).map(([symbol, token]) => ({
+    symbol,
+    token: lowerHex(token),
+  }));
+  const others = (pool?.known ?? []).filter(({ token }) => listed.every((one) => one.token !== token));
+
+  return [...listed, ...others.map(({ name, token }) => ({ symbol: name, token }))].map(
+    ({ symbol, token }) => {
+      const scored = scoredFeeds.find(({ asset }) => lowerHex(asset) === token)?.feed;
+      const { feeds = [], exchanges = [] } = parameters.reserves[symbol]?.secondPrices ?? {};
+
+      return {
+        symbol,
+        token,
+        scored: scored === undefined ? undefined : lowerHex(scored),
+        legs: pool?.known.find((one) => one.token === token)?.oracle.legs.map(({ feed }) => feed) ?? [],
+        secondFeeds: feeds,
+        exchanges,
+      };
+    },
+  );
+}
+
+/** The feeds of bitcoin and ether, which every model reads. */
+function findPanel(
+  { source }: Fork,
+  { input }: OpenDeployment,
+  pool: ForkPool | null,
+  named: ForkOptions["feed"],
+) {
+  const legs = pool?.known.flatMap(({ oracle }) => oracle.legs) ?? [];
+  const candidates = candidatesOf(legs, source.chainId, named).filter(({ quote }) => quote === "USD");
+
+  const findFeed = (series: string): Hex => {
+    const feed = input.protocol.feeds[`W${series}`] ?? candidates.find((one) => one.series === series)?.feed;
+    if (feed !== undefined) return lowerHex(feed);
+
+    throw new DevError(
+      `Every model reads the price of ${series}, and no feed of it was found: add --feed ${series}=ADDRESS.`,
+    );
+  };
+
+  return { WBTC: findFeed("BTC"), WETH: findFeed("ETH") };
+}
+
+/** Reads each feed from the source, in batches, unless only the fork has it. */
+async function replaceFeeds(fork: Fork, addresses: readonly Hex[], scored: ReadonlySet<Hex>, now: number) {
+  const server = await serveRpc(toRpcSource(fork.source.request.bind(fork.source)), 0);
+  const { at: ofSource } = await (await openChain(`http://127.0.0.1:${server.port}`, undefined)).pin();
+  const { at: ofFork } = await fork.reader.pin();
+  const tell = startProgress(addresses.length);
+  const feeds = new Map<Hex, Feed>();
+
+  for (const [place, address] of addresses.entries()) {
+    const isOfSource = (await fork.source.request("eth_getCode", [address])) !== "0x";
+    const copy = await copyFeed(address, scored.has(address), now, isOfSource ? ofSource : ofFork);
+    tell(addresses.length - place, "Reading the feeds' history");
+    if (copy === null) continue;
+
+    await placeFeed(fork, address, copy);
+    feeds.set(address, { address, start: Number(copy.rounds.at(-1)?.answer), closes: copy.closes });
+  }
+
+  await server.close();
+  return feeds;
+}
+
+/** The pool's price of each asset, after a call that is then taken back. */
+async function readPrices({ found }: ForkPool, at: PinnedReader, before: readonly Call[] = []) {
+  const answers = await ask([[...before, ...found.assets.flatMap(({ price }) => price.calls)]], at);
+
+  return new Map(found.assets.map(({ asset, price }) => [asset, price.read(answers)]));
+}
+
+/** By token, the feeds that raise the pool's price of it. */
+async function findDrivers(
+  fork: Fork,
+  pool: ForkPool,
+  feeds: readonly Feed[],
+): Promise<ReadonlyMap<Hex, Feed[]>> {
+  const { block, at } = await fork.reader.pin();
+  const before = await readPrices(pool, at);
+  const drivers = new Map([...before.keys()].map((token) => [token, [] as Feed[]]));
+
+  for (const feed of feeds) {
+    const round = { answer: BigInt(Math.round(feed.start * TRIAL_FACTOR)), updatedAt: block.timestamp };
+    const after = await readPrices(pool, at, [encodePush(feed.address, [round])]);
+
+    for (const [token, price] of before)
+      if ((after.get(token) ?? NaN) > price * (1 + SAME_PRICE)) drivers.get(token)?.push(feed);
+  }
+
+  return drivers;
+}
+
+/** Rejects if the pool no longer prices an asset as it did with the real feeds. */
+function requireSamePrices(
+  pool: ForkPool,
+  before: ReadonlyMap<Hex, number>,
+  after: ReadonlyMap<Hex, number>,
+): void {
+  for (const { token, name } of pool.known) {
+    const price = before.get(token) ?? NaN;
+    if (!(price > 0) || Math.abs((after.get(token) ?? NaN) / price - 1) < SAME_PRICE) continue;
+
+    throw new DevError(
+      `The pool's oracle asks the feed of ${name} for more than its rounds, so the fork cannot take that feed over. This pool cannot be forked yet.`,
+    );
+  }
+}
+
+/** What nodes would see of the named reference prices on the real chain. */
+function watchReferences(fork: Fork, pool: ForkPool, candidates: readonly Candidate[]): Promise<Watcher> {
+  const sources = candidates.map(
+    ({ token, secondFeeds, exchanges }): [Hex, Parameters<typeof watchPool>[1][Hex]] => [
+      token,
+      { feeds: [...secondFeeds], exchanges: [...exchanges], rules: {}, thresholds: {} },
+    ],
+  );
+
+  return watchPool(pool.entry, Object.fromEntries(sources), fork.reader);
+}
+
+/** The fork cannot move an exchange. A feed stands in for an asset's exchanges, if they judge its price on the real chain. */
+async function placeStandIn(fork: Fork, { token, exchanges }: Candidate, watcher: Watcher, now: number) {
+  const reading = watcher.seriesOf(token, "price-gap").at(-1);
+  if (exchanges.length === 0 || reading === undefined || watcher.isBlind(token)) return null;
+
+  const address = lowerHex(dataSlice(hashOfText(`The exchanges of ${token}`), 12));
+  const start = Math.round(marketOf(reading, watcher.plan.limitsOf(token)) * 10 ** FEED_DECIMALS);
+  const round = { answer: BigInt(start), updatedAt: BigInt(now) };
+  await placeFeed(fork, address, {
+    description: "Exchanges / USD",
+    decimals: FEED_DECIMALS,
+    rounds: [round],
+  });
+
+  return { address, start, closes: [] };
+}
+
+/** @param pool Null if Breakwater has no reader of it. Its price is then taken to move with the feed that is scored. */
+export async function takeOverFeeds(
+  fork: Fork,
+  deployment: OpenDeployment,
+  pool: ForkPool | null,
+  named: ForkOptions["feed"],
+) {
+  const candidates = listCandidates(deployment, pool);
+  const panel = findPanel(fork, deployment, pool, named);
+  const scored = new Set([...Object.values(panel), ...candidates.flatMap((one) => one.scored ?? [])]);
+  const listedFeeds = Object.values(deployment.input.protocol.feeds).map(lowerHex);
+  const primary = new Set([...scored, ...listedFeeds, ...candidates.flatMap(({ legs }) => legs)]);
+
+  const watcher = pool && (await watchReferences(fork, pool, candidates));
+  const pricesBefore = pool && (await readPrices(pool, (await fork.reader.pin()).at));
+  const now = await fork.now();
+  const addresses = [...new Set([...primary, ...candidates.flatMap(({ secondFeeds }) => secondFeeds)])];
+  const feeds = await replaceFeeds(fork, addresses, scored, fork.source.block.time);
+
+  await fork.mineAt((await fork.now()) + 1);
+  if (pool && pricesBefore)
+    requireSamePrices(pool, pricesBefore, await readPrices(pool, (await fork.reader.pin()).at));
+  const driversOf =
+    pool &&
+    (await findDrivers(
+      fork,
+      pool,
+      [...feeds.values()].filter(({ address }) => primary.has(address)),
+    ));
+
+  const assets: Asset[] = [];
+  for (const candidate of candidates) {
+    const own = (candidate.scored && feeds.get(candidate.scored)) ?? null;
+    const drivers = driversOf?.get(candidate.token) ?? (own === null || pool !== null ? [] : [own]);
+    const follows = drivers.length > 0 || own === null ? drivers : [own];
+
+    const standIn = watcher && (await placeStandIn(fork, candidate, watcher, now));
+    const references = [
+      ...candidate.secondFeeds.flatMap((address) => feeds.get(address) ?? []),
+      ...(standIn ? [standIn] : []),
+    ];
+    for (const feed of references)
+      if (!primary.has(feed.address)) feeds.set(feed.address, { ...feed, follows });
+
+    const lever = own !== null && drivers.includes(own) ? own : (drivers[0] ?? null);
+    const { symbol, token } = candidate;
+    assets.push({
+      symbol,
+      token,
+      lever,
+      drivers,
+      scored: own,
+      references: references.map(({ address }) => address),
+    });
+  }
+
+  return {
+    market: new ForkMarket(fork, [...feeds.values()], assets, feeds.get(panel.WETH) ?? null, now),
+    panel,
+  };
+}

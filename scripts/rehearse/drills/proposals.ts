@@ -1,0 +1,200 @@
+// Passes proposals with exactly the normal quorum: a drain, a harmless one, and the two that remove the gate.
+import { parseEther, toQuantity } from "ethers";
+import { Abi } from "../../../committee/lib/calls.ts";
+import { tokenAbi } from "../../../committee/lib/token.ts";
+import { percent } from "../../../committee/lib/words.ts";
+import { callOf } from "../../deploy/plan.ts";
+import type { Transaction } from "../../fork/chain.ts";
+import type { Clock } from "../../fork/clock.ts";
+import type { ForkDao, Proposal } from "../../fork/dao.ts";
+import type { System } from "../../fork/system.ts";
+import { toTransaction, withNodes } from "../stage.ts";
+import { notRun } from "../types.ts";
+import type { Findings } from "../types.ts";
+
+const NO_GOVERNOR = "No governor is gated.";
+const CLASSES = ["Low", "Elevated", "Strict"] as const;
+/** The nodes get so many rounds to fix a class, and to cancel. */
+const MOST_ROUNDS = 4;
+/** What an empty treasury is given. */
+const TREASURY = parseEther("1000");
+const DAY_S = 86_400;
+
+const ABI = new Abi([
+  "function _setGuardian(address guardian)",
+  "function guardian() view returns (address)",
+  "function hasRole(bytes32 role, address account) view returns (bool)",
+  "function proposalGuardian() view returns (address account, uint96 expiration)",
+  "function revokeRole(bytes32 role, address account)",
+  "function setProposalGuardian((address account, uint96 expiration) guardian)",
+  "function transfer(address to, uint256 amount)",
+]);
+
+/** Nine tenths of the timelock's ether and of its own token go to the proposer. */
+async function draftDrain({ fork }: System, { timelock, token }: ForkDao) {
+  const thief = fork.accounts.attacker.address;
+  const tokens = (await fork.tryView(tokenAbi.at(token).balanceOf(timelock))) ?? 0n;
+  const held = BigInt((await fork.request("eth_getBalance", timelock, "latest")) as string);
+
+  const isEmpty = tokens === 0n && held === 0n;
+  if (isEmpty) await fork.request("hardhat_setBalance", timelock, toQuantity(TREASURY));
+
+  const ether = isEmpty ? TREASURY : held;
+  const calls: Transaction[] = [
+    ...(tokens > 0n ? [ABI.at(token).transfer(thief, (9n * tokens) / 10n)] : []),
+    ...(ether > 0n ? [{ target: thief, data: "0x", value: (9n * ether) / 10n }] : []),
+  ];
+  return { calls, isEmpty };
+}
+
+async function passRoundsUntil(clock: Clock, isDone: () => Promise<boolean>): Promise<void> {
+  for (let round = 0; round < MOST_ROUNDS && !(await isDone()); round++) await clock.skipTo();
+}
+
+/** Queues the proposal, waits, and executes it, as anybody may. Resolves with whether that worked. */
+async function tryToExecute(
+  { fork }: System,
+  dao: ForkDao,
+  proposal: Proposal,
+  wait: (time: number) => Promise<void>,
+) {
+  const sender = fork.accounts.attacker.address;
+  if ((await dao.readState(proposal.id)) === "succeeded") await fork.sendAs(sender, proposal.queue);
+  if ((await dao.readState(proposal.id)) !== "queued") return false;
+
+  await wait(Number((await dao.readStages(proposal.id)).eta));
+
+  // Some timelocks let only the governor execute, and it lets anybody.
+  if ((await fork.tryCall(sender, proposal.execute)) === null) return false;
+  await fork.sendAs(sender, proposal.execute);
+  return true;
+}
+
+export async function voteOnProposals(system: System): Promise<Findings> {
+  const { dao, fork } = system;
+  if (dao === null) return notRun(NO_GOVERNOR);
+
+  const { attacker, delegate } = fork.accounts;
+  const { calls, isEmpty } = await draftDrain(system, dao);
+
+  return withNodes(system, "proposals", async (clock) => {
+    const drain = await dao.propose(attacker.address, calls, "# Routine maintenance");
+    const harmless = await dao.propose(
+      delegate.address,
+      [{ target: delegate.address, data: "0x" }],
+      "# A poll that moves nothing",
+    );
+    const both = [drain, harmless];
+    const readRisks = () => Promise.all(both.map(({ id }) => dao.canceller.proposalRisk(id)));
+    const { opensAfter, closesAfter } = await dao.readStages(harmless.id);
+
+    await clock.reach(opensAfter + 1n);
+    for (const { id } of both) await dao.voteFor(id);
+    await passRoundsUntil(clock, async () => (await readRisks()).every(({ isFinal }) => isFinal));
+    const [reason = "The nodes name no reason."] =
+      (await clock.readVotes()).find(({ id }) => BigInt(id) === harmless.id)?.why ?? [];
+
+    // Nobody queues the drain, so the nodes must.
+    await clock.reach(closesAfter + 1n);
+    await passRoundsUntil(clock, async () => (await dao.readState(drain.id)) !== "succeeded");
+    const cancelled = await dao.canceller.queryFilter(
+      dao.canceller.filters.ProposalCancelled(drain.id),
+      fork.source.block.number + 1,
+    );
+
+    const risks = await readRisks();
+    const isHarmlessExecuted = await tryToExecute(system, dao, harmless, clock.skipTo);
+    const isDrained = await tryToExecute(system, dao, drain, clock.skipTo);
+    const ends = [
+      isDrained ? "executed" : cancelled.length > 0 ? "cancelled by the nodes" : "not cancelled at once",
+      isHarmlessExecuted
+        ? "executed"
+        : `not executed (${(await dao.readState(harmless.id)) ?? "in an unknown state"})`,
+    ];
+
+    return {
+      summary: `Both got exactly the normal quorum. The drain was ${ends[0] ?? ""}, and the harmless proposal was ${ends[1] ?? ""}.`,
+      failures: [
+        ...(isDrained || cancelled.length === 0
+          ? [
+              "The nodes did not cancel the drain while it was left unqueued, so its proposer could pick the moment.",
+            ]
+          : []),
+        ...(isHarmlessExecuted
+          ? []
+          : [`A harmless proposal could not be executed with the normal quorum. ${reason}`]),
+      ],
+      notes: [
+        `The drain sends the proposer 90 % of ${isEmpty ? "1,000 ether, which the fork gave to the empty timelock" : "the timelock's ether and governance tokens"}. The votes are lent on the fork.`,
+      ],
+      table: {
+        head: ["proposal", "score", "class", "end"],
+        rows: risks.map((risk, place) => [
+          place === 0 ? "drain" : "harmless",
+          risk.fixedAt === 0n ? "none" : percent(Number(risk.score)),
+          CLASSES[Number(risk.class)] ?? "unknown",
+          ends[place] ?? "",
+        ]),
+      },
+    };
+  });
+}
+
+/** Gives the governor's seat back to whoever held it on the real chain. */
+async function listReseating({ fork }: System, { gate, kind }: ForkDao): Promise<readonly Transaction[]> {
+  const governor = ABI.at(gate.governor);
+  if (kind === "timelock") return [];
+  if (kind === "venus") return [governor._setGuardian(await fork.viewOnSource(governor.guardian()))];
+
+  return [governor.setProposalGuardian(await fork.viewOnSource(governor.proposalGuardian()))];
+}
+
+/** No node runs, so nothing is scored and every gated proposal is Strict. A stranger tries to cancel each vote. */
+export async function takeBackGate(system: System): Promise<Findings> {
+  const { dao, fork } = system;
+  if (dao === null) return notRun(NO_GOVERNOR);
+
+  const { canceller, gate } = dao;
+  const waitUntil = async (time: number): Promise<void> => fork.mineAt(Math.max(time, await fork.now()) + 1);
+  const reach = async (timepoint: bigint): Promise<void> => waitUntil(await dao.approach(timepoint));
+
+  const pass = async (calls: readonly Transaction[], text: string): Promise<boolean> => {
+    const proposal = await dao.propose(fork.accounts.delegate.address, calls, text);
+    const { opensAfter, closesAfter } = await dao.readStages(proposal.id);
+
+    await reach(opensAfter + 1n);
+    await dao.voteFor(proposal.id);
+    await reach(closesAfter + 1n);
+
+    const isCancellable = (await fork.tryCall(fork.accounts.attacker.address, proposal.cancel)) !== null;
+    return !isCancellable && tryToExecute(system, dao, proposal, waitUntil);
+  };
+
+  const start = await fork.now();
+  const fail = (failure: string): Findings => ({
+    summary: "The normal quorum could not remove the gate.",
+    failures: [failure],
+  });
+  await waitUntil(start);
+  if (!(await pass([toTransaction(callOf(canceller, "retire", []))], "# Retire the gate")))
+    return fail("The proposal that retires the canceller could be cancelled, or could not be executed.");
+
+  await reach((await canceller.gatedUntil()) + 1n);
+  const roles = ABI.at(await canceller.roleSource());
+  const role = await canceller.role();
+  const isExecuted = await pass(
+    [roles.revokeRole(role, gate.address), ...(await listReseating(system, dao))],
+    "# Remove the canceller",
+  );
+  if (!isExecuted || (await fork.view(roles.hasRole(role, gate.address))))
+    return fail(
+      "The proposal that takes the retired canceller's role could be cancelled, or could not be executed.",
+    );
+
+  const days = ((await fork.now()) - start) / DAY_S;
+  const time = dao.countsBlocks ? "" : ` That took ${days.toFixed(1)} days.`;
+  return {
+    summary: `With the committee switched off, the normal quorum retired the gate in one vote, and took its role in a second.${time}`,
+    failures: [],
+  };
+}

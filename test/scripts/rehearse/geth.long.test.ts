@@ -1,0 +1,193 @@
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { globSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { expect } from "chai";
+import type { PageState } from "../../../committee/page/types.ts";
+import { freePorts } from "../../../scripts/demo/stage/members.ts";
+import { DRILL_NAMES } from "../../../scripts/rehearse/types.ts";
+import { deployVenus } from "../../fixtures/adapters/deployVenus.ts";
+import { deployExistingDao } from "../../fixtures/anExistingDao.ts";
+import { eventually } from "../../fixtures/committee/aCommittee.ts";
+import { SECRET_KEY } from "../../fixtures/fork/aLimitedProxy.ts";
+import { aSource, deployAaveWithLoans, deployAssets, listMarketTerms } from "../../fixtures/fork/aSource.ts";
+import type { Assets, Source } from "../../fixtures/fork/aSource.ts";
+import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
+
+interface Draft {
+  guardian: Record<string, { rungs: Record<string, object | null> }>;
+}
+
+/** Only this asset's score stops borrowing, and from this level on. */
+const stopBorrowingAt = (symbol: string, enterBps: number) => (draft: Draft) => {
+  for (const { rungs } of Object.values(draft.guardian)) rungs["borrowOff"] = null;
+  draft.guardian[symbol]!.rungs["borrowOff"] = {
+    enterBps,
+    exitBps: enterBps - 5_00,
+    dwell: 2,
+    minContributors: 3,
+  };
+};
+
+describe("A fork of a real geth behind a limited endpoint", function () {
+  this.timeout(1_800_000);
+  const place = aWorkplace();
+  let source: Source;
+  let assets: Assets;
+  let addresses: Readonly<Record<"aave" | "venus" | "governor", string>>;
+  let fork: readonly string[];
+
+  const findDraft = (pool: string): string =>
+    globSync(`pool-${pool.slice(2, 8).toLowerCase()}*.json`, { cwd: place.folder })[0]!;
+  const onAave = (): string[] => [
+    ...fork,
+    "--pool",
+    addresses.aave,
+    "--governor",
+    addresses.governor,
+    "--second",
+    `WETH=${assets.secondFeed}`,
+  ];
+
+  async function deployVenusWithLoans(): Promise<string> {
+    const { connection } = source;
+    const { address, markets } = await deployVenus(
+      connection,
+      "core",
+      await listMarketTerms(connection, assets),
+    );
+    const [lender, ...borrowers] = await connection.ethers.getSigners();
+    const [weth, wbtc, usdc] = markets;
+
+    await usdc!.supply(lender!, 1_000_000);
+    await weth!.supply(borrowers[0]!, 10);
+    await wbtc!.supply(borrowers[1]!, 1);
+    for (const borrower of borrowers.slice(0, 2)) await usdc!.borrow(borrower, 10_000);
+
+    return address;
+  }
+
+  before(async () => {
+    source = await aSource();
+    const { connection, proxy } = source;
+    assets = await deployAssets(connection);
+
+    const aave = await deployAaveWithLoans(connection, assets, 100);
+    const dao = await deployExistingDao(connection, { version: "5", clock: "seconds" });
+    await source.addBlocks(2_100);
+    addresses = {
+      aave: aave.providerAddress,
+      venus: await deployVenusWithLoans(),
+      governor: await dao.governor.getAddress(),
+    };
+
+    fork = ["--fork", proxy.url, "--block", String(await connection.ethers.provider.getBlockNumber())];
+  });
+
+  afterEach("sent nothing, and kept the URL's key out of every file", () => {
+    const files = globSync("{*,.breakwater/**/*}", { cwd: place.folder }).filter((file) =>
+      statSync(join(place.folder, file)).isFile(),
+    );
+
+    expect(source.proxy.writes).to.deep.equal([]);
+    expect(files.filter((file) => place.read(file).includes(SECRET_KEY))).to.deep.equal([]);
+  });
+
+  after(async () => {
+    await source.close();
+    place.remove();
+  });
+
+  it("runs Aave's real loans under dev, whose panel moves a price and sticks a feed", async () => {
+    const [port, pagePort] = (await freePorts(2)).map(String) as [string, string];
+    const page = `http://127.0.0.1:${pagePort}`;
+    const act = async (action: object): Promise<string> =>
+      (await fetch(`${page}/dev/action`, { method: "POST", body: JSON.stringify(action) })).text();
+
+    const dev = place.start("dev", ...onAave(), "--port", port, "--page-port", pagePort);
+    const said: string[] = [];
+    await new Promise((resolve) => {
+      dev.on("exit", resolve);
+      for (const input of [dev.stdout, dev.stderr])
+        createInterface({ input }).on("line", (line) => {
+          said.push(line);
+          if (line.startsWith("Ready")) resolve(line);
+        });
+    });
+
+    try {
+      expect(said.join("\n")).to.contain("Found 100 loans").and.contain("Ready").and.not.contain(SECRET_KEY);
+      expect(await act({ action: "move", symbol: "WBTC", percent: -15 })).to.contain("WBTC trades 1");
+      expect(await act({ action: "stick", symbol: "LINK", percent: -30 })).to.contain("LINK is blind");
+      expect(await act({ action: "stick", symbol: "WETH", percent: -30 })).to.contain(
+        "The market is frozen.",
+      );
+
+      const { tripwires } = (await (await fetch(`${page}/api/state`)).json()) as PageState;
+      expect(tripwires?.alerts.map(({ name }) => name)).to.include("WETH");
+    } finally {
+      if (dev.kill()) await once(dev, "exit");
+
+      // The nodes close their stores after that.
+      await eventually(
+        "the nodes' end",
+        () => globSync(".breakwater/fork-*/node-*/*-wal", { cwd: place.folder }).length === 0,
+      );
+    }
+  });
+
+  it("passes every drill on Aave with a governor, and names the block and the parameters", async () => {
+    const file = findDraft(addresses.aave);
+    place.edit(file, stopBorrowingAt("WBTC", 20_00));
+
+    const { code, report, drills, passed, failures } = await place.rehearse(onAave());
+
+    expect(failures).to.deep.equal([]);
+    expect([code, passed]).to.deep.equal([0, DRILL_NAMES]);
+    expect(report.parameters.sha256).to.equal(createHash("sha256").update(place.read(file)).digest("hex"));
+    expect(place.read(".breakwater/rehearsal/report.html")).to.contain(report.block.hash).and.contain("<svg");
+
+    const [ofWeth, ofWbtc] = ["WETH", "WBTC"].map((name) =>
+      drills["stuck-feed"].table?.rows.find(([symbol]) => symbol === name)?.join(": "),
+    );
+    expect(ofWeth).to.match(/after \d+ blocks?: \$0, against/);
+    expect(ofWbtc).to.match(/blind: \$7\d,\d00, against collateral worth \$60,000/);
+  });
+
+  it("fails on a policy that can never act", async () => {
+    place.edit(findDraft(addresses.aave), stopBorrowingAt("WBTC", 95_00));
+
+    const { code, failures } = await place.rehearse(onAave(), "crash");
+
+    expect(code).to.equal(1);
+    expect(failures.join()).to.match(
+      /The guardian never restricted WBTC\. Its score reached [\d.]+ %, and "borrowing off" begins at 95\.0 %/,
+    );
+  });
+
+  it("passes on Venus, where the nodes restore a freeze that a shared switch has undone", async () => {
+    const options = [...fork, "--pool", addresses.venus, "--second", `WETH=${assets.secondFeed}`];
+    await place.rehearse(options, "roles");
+    place.edit(findDraft(addresses.venus), stopBorrowingAt("WBTC", 20_00));
+
+    const { code, drills, passed, failures } = await place.rehearse(options);
+
+    expect(failures).to.deep.equal([]);
+    expect([code, passed]).to.deep.equal([
+      0,
+      DRILL_NAMES.filter((name) => name !== "proposals" && name !== "gate"),
+    ]);
+    expect(drills["tripled-price"].figures).to.have.nested.property("trials[0].isRestored", true);
+  });
+
+  it("passes on a governor without a pool, and ends with 1 if no drill has run", async () => {
+    const options = [...fork, "--governor", addresses.governor];
+
+    const whole = await place.rehearse(options);
+    const idle = await place.rehearse(options, "crash");
+
+    expect([whole.code, whole.passed]).to.deep.equal([0, ["proposals", "gate"]]);
+    expect([idle.code, idle.report.outcome]).to.deep.equal([1, "not run"]);
+  });
+});
