@@ -20,7 +20,7 @@ import { findSecondPrices } from "./exchanges.ts";
 import { fileOf } from "./file.ts";
 import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";
-import { readAnyMarket } from "./market.ts";
+import { readAnyMarket } from "./read-market.ts";
 import { readPrices } from "./prices.ts";
 import type { Reserve } from "./reserves.ts";
 

@@ -1,0 +1,52 @@
+// Reads a pool for a draft, with the reader of its protocol.
+import { getAddress } from "ethers";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { providerAbi } from "../../../committee/pool/aave/abi.ts";
+import { addressAt } from "../../../committee/pool/gauge.ts";
+import type { Chain } from "../../command-line/chain.ts";
+import { requirePool } from "../chain/protocol.ts";
+import { AssessError } from "../subject.ts";
+import type { Market, ReadMarket } from "./market.ts";
+import { readCometMarket } from "./protocols/comet.ts";
+import { readCompoundV2Market } from "./protocols/compound-v2.ts";
+import { readMorphoMarket } from "./protocols/morpho.ts";
+import { readMarket as readAaveMarket } from "./reserves.ts";
+
+const readAave: ReadMarket = async (pool, _, at) => {
+  const { provider, admin, reserves } = await readAaveMarket(pool, at);
+
+  return {
+    admin,
+    reserves,
+    describe: () => ({ addressesProvider: getAddress(provider) }),
+    canStopBorrowing: true,
+    ceiling: "pause",
+  };
+};
+
+/** A protocol that somebody has added to the readers has no row here. */
+const READERS: Readonly<Partial<Record<string, ReadMarket>>> = {
+  aave: readAave,
+  comet: readCometMarket,
+  compoundV2: readCompoundV2Market,
+  venus: readCompoundV2Market,
+  morpho: readMorphoMarket,
+};
+
+/** The pool that an address means. Aave's may also be named by its addresses provider. */
+const resolvePool = async (address: Hex, at: PinnedReader): Promise<Hex> =>
+  (await addressAt(providerAbi.at(address).getPool(), at)) ?? address;
+
+export async function readAnyMarket(address: Hex, at: PinnedReader, chain: Chain): Promise<Market> {
+  const pool = await resolvePool(address, at);
+  const found = await requirePool(pool, at);
+
+  const read = READERS[found.protocol];
+  if (read === undefined)
+    throw new AssessError(
+      `--parameters cannot draft for a ${found.title}: draft each asset with --bands, as docs/your-own-market.md shows.`,
+    );
+
+  return { pool, protocol: found.protocol, ...(await read(pool, found, at, chain)) };
+}
