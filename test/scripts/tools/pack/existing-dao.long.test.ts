@@ -154,6 +154,8 @@ describe("A DAO that follows the tutorial for existing governors", function () {
     const drain = await dao.proposeDrain();
     const backed = await dao.proposeDrain("# A larger correction");
 
+    // A proposal that the watch first sees with its class fixed gets one alert for both.
+    await listener.hear("proposal.appeared", drain.id);
     await dao.untilVote(backed);
     await typeNext(1);
     expect(blocks, "every block of the tutorial has run").to.deep.equal([]);
