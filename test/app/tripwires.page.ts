@@ -1,6 +1,8 @@
 import { expect } from "chai";
 import type { Line } from "../../app/run.ts";
 import type { TripwiresState } from "../../committee/jobs/tripwires/types.ts";
+import { toUndoneAlert } from "../../committee/jobs/tripwires/undone.ts";
+import type { Undone } from "../../committee/jobs/tripwires/undone.ts";
 import { aCrisis } from "./aRun.ts";
 import { aState } from "./aState.ts";
 import { expectUsable, says, visit } from "./browser.ts";
@@ -48,6 +50,22 @@ describe("Tripwires on the page", () => {
       await page.getByText("How the DAO lifts a freeze").click();
       await says(page, `setReserveFreeze(${ASSET}, false)`);
       await says(page, "Blind: DAI.");
+      await expectUsable(page);
+    });
+  });
+
+  it("shows an undone freeze above the older alert that still says frozen", () => {
+    const watcher = { plan: { pool: POOL }, survey: { liftOf: () => [] } } as unknown as Undone["watcher"];
+    const head = { number: 12n } as Parameters<typeof toUndoneAlert>[1];
+    const undone = toUndoneAlert({ ...LINK, watcher, rule: "undone", at: 1_700_000_060 }, head, false);
+
+    const tripwires = { ...TRIPWIRES, alerts: [...TRIPWIRES.alerts, undone] };
+    const routes = { "/api/state": () => Promise.resolve({ ...aState(), tripwires }) };
+
+    return visit({ path: "markets", routes }, async (page) => {
+      expect(await page.getByRole("alert").first().innerText())
+        .to.contain("its freeze is undone")
+        .and.not.contain("was frozen");
       await expectUsable(page);
     });
   });

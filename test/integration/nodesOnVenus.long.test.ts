@@ -24,6 +24,7 @@ for (const kind of VENUS_KINDS) {
     let world: VenusWithALoan;
     let committee: FiveOfSeven;
     let liftWbtc: () => Promise<void>;
+    let liftWeth: () => Promise<void>;
 
     async function handOverToDao(): Promise<void> {
       const { comptroller, accessControl, admin } = world.pool;
@@ -36,9 +37,9 @@ for (const kind of VENUS_KINDS) {
       await new Contract(comptroller.target, abi, await ethers.getSigner(DAO)).getFunction(accept)();
     }
 
-    /** Queues the calls that lift a first freeze of WBTC. Resolves with what executes them, an hour later at the earliest. */
-    async function queueLifting(): Promise<() => Promise<void>> {
-      const { pool, wbtc } = world;
+    /** Queues the calls that lift a market's freeze. Resolves with what executes them, an hour later at the earliest. */
+    async function queueLifting(frozen: CompoundV2Market): Promise<() => Promise<void>> {
+      const { pool } = world;
       const { comptroller, vaiController, accessControl, admin } = pool;
       const timelock = await deployCompoundTimelock(connection);
       for (const signature of [
@@ -61,7 +62,7 @@ for (const kind of VENUS_KINDS) {
           [ACTIONS.indexOf(action)],
           false,
         );
-      const calls = [await encodeOpening([wbtc], "mint"), await encodeOpening(pool.markets, "borrow")];
+      const calls = [await encodeOpening([frozen], "mint"), await encodeOpening(pool.markets, "borrow")];
       if (vaiController !== null)
         calls.push(await vaiController.getFunction("setMintCap").populateTransaction(MaxUint256));
 
@@ -76,7 +77,8 @@ for (const kind of VENUS_KINDS) {
       const { pool, weth, wbtc, usdc, bnb } = world;
       await usdc.token!.mint(pool.admin, usdc.units(10_000));
       await world.govern(SET_FACTOR, weth.address, toRatio(0.805), toRatio(0.83));
-      liftWbtc = await queueLifting();
+      liftWbtc = await queueLifting(wbtc);
+      liftWeth = await queueLifting(weth);
       await handOverToDao();
 
       committee = await startFiveOfSeven(connection, "venus", ({ guardian }) => ({
@@ -111,6 +113,21 @@ for (const kind of VENUS_KINDS) {
         async () => feed.push([3n * price], [await networkHelpers.time.latest()], { gasLimit: 200_000 }),
         async () => expect(await listVenusPauses(world)).to.deep.equal(before),
       );
+    }
+
+    async function liftAndAwaitOrder(lift: () => Promise<void>): Promise<void> {
+      // By now the jump is too old for any rule to trip.
+      await networkHelpers.time.increase(3 * HOUR);
+      await committee.mine();
+
+      await ethers.provider.send("evm_setAutomine", [false]);
+      await lift();
+      await committee.mine();
+      await ethers.provider.send("evm_setAutomine", [true]);
+      await eventually("the freeze is restored", async () => {
+        await committee.mine();
+        return (await listVenusPauses(world)).includes("borrow USDC");
+      });
     }
 
     it("are told by check which markets lend without a trailing cap", async () => {
@@ -169,30 +186,18 @@ for (const kind of VENUS_KINDS) {
       await expectFrozen(wbtc, bnb);
       await wbtc.setPrice(40_000);
 
-      // By now the jump is too old for any rule to trip.
-      await networkHelpers.time.increase(3 * HOUR);
-      await committee.mine();
-
-      await ethers.provider.send("evm_setAutomine", [false]);
-      await liftWbtc();
-      await committee.mine();
-      await ethers.provider.send("evm_setAutomine", [true]);
-      await eventually("the freeze is restored", async () => {
-        await committee.mine();
-        return (await listVenusPauses(world)).includes("borrow USDC");
-      });
+      await liftAndAwaitOrder(liftWbtc);
 
       await expectFrozen(bnb);
     });
 
-    it("leave the older freeze in force when the DAO lifts a newer one", async () => {
-      const { weth, bnb, setPaused } = world;
+    it("order the older freeze again when that timelock lifts a newer one", async () => {
+      const { weth, bnb } = world;
       await triple(weth);
       await expectFrozen(bnb, weth);
 
       await weth.setPrice(1_600);
-      await setPaused([weth], "mint", false);
-      for (let block = 0; block < 3; block++) await committee.mine();
+      await liftAndAwaitOrder(liftWeth);
 
       await expectFrozen(bnb);
     });

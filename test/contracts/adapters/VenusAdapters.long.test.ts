@@ -68,7 +68,7 @@ for (const kind of VENUS_KINDS) {
     }
     const load = () => networkHelpers.loadFixture(withAdapters);
 
-    it("make no loan liquidatable on any rung, and stop withdrawals only in a pause", async () => {
+    it("make no loan liquidatable on any rung, and stop withdrawals, transfers and exits only in a pause", async () => {
       const { pool, weth, usdc, borrower, lender, pauses, read } = await load();
       const withdraw = () =>
         readRefusal(sendChecked(weth.shares, borrower, "redeemUnderlying", weth.units(0.1)));
@@ -78,7 +78,14 @@ for (const kind of VENUS_KINDS) {
 
         expect(await readRefusal(usdc.borrow(lender, 1))).to.match(/paused/i);
         expect((await read<bigint[]>("getAccountLiquidity", borrower))[2]).to.equal(0n);
-        expect(await withdraw()).to.match(rung === RUNG.pause ? /paused/i : /^$/);
+
+        const refusals = [
+          await withdraw(),
+          await readRefusal(sendChecked(weth.shares, borrower, "transfer", lender.address, 1)),
+          await readRefusal(sendChecked(pool.comptroller, lender, "exitMarket", weth.address)),
+        ];
+        for (const refusal of refusals) expect(refusal).to.match(rung === RUNG.pause ? /paused/i : /^$/);
+
         await usdc.repay(borrower, 1);
       }
     });

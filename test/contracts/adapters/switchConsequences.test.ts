@@ -1,7 +1,8 @@
 // What users can still do on each rung, as docs/reference/protocols.md lists it. Compound v2 and Venus have their own tests.
 import { expect } from "chai";
-import { MaxUint256, parseEther } from "ethers";
+import { id, MaxUint256, parseEther } from "ethers";
 import { network } from "hardhat";
+import { revertDataOf } from "../../../scripts/deploy/record.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
@@ -50,7 +51,13 @@ async function anAave() {
     "repay another debt": () => pool.repay(tokens.USDC, USDC, 2, borrower),
   };
 
-  return { actions, raise: (rung: bigint) => adapter.raise(aave.pool, tokens.WETH, rung) };
+  return {
+    aave,
+    pool,
+    tokens,
+    actions,
+    raise: (rung: bigint) => adapter.raise(aave.pool, tokens.WETH, rung),
+  };
 }
 
 async function aComet() {
@@ -112,3 +119,36 @@ for (const { name, build, ladder } of PROTOCOLS)
       }
     });
   });
+
+describe("The guardian's switches on Aave v3.6, beyond plain loans", () => {
+  it("keep a borrower of the asset in an e-mode once its borrowing is off", async () => {
+    const { aave, pool, tokens, raise } = await anAave();
+    const eMode = 9;
+    await aave.configurator.setEModeCategory(eMode, 90_00, 93_00, 101_00, "Ether");
+    for (const token of [tokens.WETH, tokens.USDC])
+      await aave.configurator.setAssetBorrowableInEMode(token, eMode, true);
+
+    await pool.setUserEMode(eMode);
+    const actions = { leave: () => pool.setUserEMode(0) };
+    expect(await listRefused(actions)).to.deep.equal([]);
+
+    await raise(RUNG.borrowOff);
+
+    expect(await listRefused(actions)).to.deep.equal(["leave"]);
+  });
+
+  it("refuse a flash loan of the asset only in a pause", async () => {
+    const { pool, tokens, raise } = await anAave();
+    const paused = id("ReservePaused()").slice(0, 10);
+
+    // The receiver repays nothing, so the call always fails, and only its reason tells.
+    const readError = (): Promise<unknown> =>
+      pool.flashLoanSimple.staticCall(tokens.LINK, tokens.WETH, 1, "0x", 0).catch(revertDataOf);
+
+    await raise(RUNG.freeze);
+    expect(await readError()).to.not.equal(paused);
+
+    await raise(RUNG.pause);
+    expect(await readError()).to.equal(paused);
+  });
+});
