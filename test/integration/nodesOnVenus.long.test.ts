@@ -15,6 +15,13 @@ import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
 
+/** BNB is frozen once and restored twice within a week, and the example allows two orders. */
+function allowThreeOrders(policy: unknown): object {
+  const { emergency, ...rest } = policy as { readonly emergency: object };
+
+  return { ...rest, emergency: { ...emergency, budget: 3 } };
+}
+
 for (const kind of VENUS_KINDS) {
   const connection = await network.create(VENUS_NETWORK);
   const { ethers, networkHelpers } = connection;
@@ -89,7 +96,7 @@ for (const kind of VENUS_KINDS) {
           BNB: describeReserve(bnb),
           USDC: describeReserve(usdc),
         },
-        guardian: { ...guardian, WBTC: guardian["WETH"], BNB: guardian["WETH"] },
+        guardian: { ...guardian, WBTC: guardian["WETH"], BNB: allowThreeOrders(guardian["WETH"]) },
       }));
     });
 
