@@ -1,6 +1,9 @@
 // A local chain that begins with the source's state. Anybody can send in anybody's name on it.
 import { randomBytes } from "node:crypto";
+import { rmSync } from "node:fs";
+import { resolve } from "node:path";
 import { HDNodeWallet, Mnemonic, parseEther, toBeHex, toQuantity } from "ethers";
+import hardhat from "hardhat";
 import { ChainError } from "../../committee/chain/errors.ts";
 import { MULTICALL } from "../../committee/chain/multicall.ts";
 import { MULTICALL_CODE } from "../../committee/lib/bytecode.ts";
@@ -41,6 +44,16 @@ function readPhrase({ cache }: Source): string {
   return phrase;
 }
 
+/** Hardhat tells sources apart by their port alone, so its files must not outlive the run. */
+function moveHardhatCache(): void {
+  const cache = resolve("hardhat-cache");
+  hardhat.userConfig.paths = { ...hardhat.userConfig.paths, cache };
+
+  process.once("exit", () => {
+    rmSync(cache, { recursive: true, force: true, maxRetries: 3 });
+  });
+}
+
 export async function startFork(source: Source, port: number) {
   const views = createViews(source);
   const phrase = readPhrase(source);
@@ -52,6 +65,7 @@ export async function startFork(source: Source, port: number) {
   const chainId = source.chainId === 31_337 ? 1_337 : 31_337;
   const upstream = await serveRpc(views.upstream, 0);
   skipStackTraces();
+  moveHardhatCache();
   const chain = await startChain(source.block.time, port, {
     chainId,
     url: `http://127.0.0.1:${upstream.port}`,

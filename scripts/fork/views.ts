@@ -6,8 +6,10 @@ import { createPrefetcher } from "./prefetch.ts";
 import { BLOCK_PLACES, toBlockNumber } from "./source.ts";
 import type { LogFilter, Source } from "./source.ts";
 
-/** Hardhat keeps no cache of its own for this chain, and applies no other chain's rules. */
+/** Hardhat applies no other chain's rules to this one. */
 const PLAIN_CHAIN = 31_337;
+/** Hardhat remembers only what it has read of an old block. The source pins the fork's block by its hash, so that is safe. */
+const PRETENDED_DEPTH = 1_000;
 
 /** A call that misses this many slots gets all its others in a batch, which takes two requests. */
 const MISSES_BEFORE_BATCH = 2;
@@ -29,6 +31,7 @@ export function createViews(source: Source) {
   async function answerHardhat(method: string, params: readonly unknown[]): Promise<unknown> {
     if (method === "eth_chainId") return quantity(PLAIN_CHAIN);
     if (method === "net_version") return String(PLAIN_CHAIN);
+    if (method === "eth_blockNumber") return quantity(source.block.number + PRETENDED_DEPTH);
     if (method in EMPTY && blank.has(String(params[0]).toLowerCase())) return EMPTY[method];
 
     if (running?.isPrefetched === false && source.slotsAsked - running.slotsAsked >= MISSES_BEFORE_BATCH) {
