@@ -9,7 +9,7 @@ const command = defineCommand({
   call: "npx breakwater rehearse",
   about: `Deploys Breakwater on a local copy of a real chain, and runs drills with four real nodes. It needs no key and no funds.
 The report is printed, and saved as text, JSON and HTML in .breakwater/rehearsal/. The exit code is 0 only if no drill has failed
-and at least one has run. docs/dev.md is the manual.`,
+and at least one has run. docs/dev.md is the manual. The example names Aave's pool on Ethereum.`,
   options: {
     ...FORK_OPTIONS,
     drill: { value: oneOf("NAME", DRILL_NAMES), repeats: true, about: "run only this drill" },

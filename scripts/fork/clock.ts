@@ -24,8 +24,11 @@ export async function startNodes(system: System) {
   async function awaitRound(): Promise<void> {
     const time = market.pricedAt;
 
-    for (const event of marketRound === undefined ? [] : ["hooks.finished", "keeping.finished"])
-      await committee.awaitEvent(event, Math.floor(time / (marketRound ?? HOUR_S)));
+    if (marketRound !== undefined) {
+      await committee.awaitHooks(Math.floor(time / marketRound));
+      await committee.awaitEvent("keeping.finished", Math.floor(time / marketRound));
+    }
+
     if (dao !== null) await committee.awaitEvent("proposals.finished", Math.floor(time / dao.roundLength));
   }
 
@@ -48,6 +51,18 @@ export async function startNodes(system: System) {
 
     /** To the next full hour, which is calm unless `change` says otherwise. */
     passHour: async (change?: HourlyChange): Promise<void> => passTo(await findStep(HOUR_S), change),
+
+    /** To the second half of the round, in which the nodes record history and rate forecasts, unless that is in a later hour. */
+    async keepLedger(): Promise<void> {
+      if (marketRound === undefined) return;
+
+      const round = Math.floor(market.pricedAt / marketRound);
+      const half = Math.ceil((round + 0.5) * marketRound);
+      if (half >= market.pricedAt + HOUR_S) return;
+
+      await fork.mineAt(Math.max(half, (await fork.now()) + 1));
+      await committee.awaitLedger(round);
+    },
 
     /** To the first round from this time on, in unix seconds. */
     skipTo: async (time = 0): Promise<void> => passTo(await findStep(stepS, time)),

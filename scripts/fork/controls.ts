@@ -79,6 +79,7 @@ export class ForkControls {
     if (action.action === "skip") return this.#skip(action.vote);
     if (action.action === "skip-day") {
       await this.#clock.skipTo(market.pricedAt + DAY_HOURS * HOUR_S);
+      await this.#clock.keepLedger();
       return `It is ${moment(await fork.now())}.`;
     }
 

@@ -3,6 +3,7 @@ import { dataSlice, id as hashOfText, toQuantity } from "ethers";
 import { cancellerAbi, governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { VOTE_STATES } from "../../committee/page/types.ts";
 import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
 import { creationCode, readArtifact } from "../deploy/artifacts.ts";
 import type { Cancelling } from "../deploy/core.ts";
@@ -23,18 +24,6 @@ const VENUS = new Abi([
 ]);
 const NORMAL_TYPE = 0;
 const FOR = 1;
-
-/** `IGovernor.ProposalState`, which Venus's governor shares. */
-const STATES = [
-  "pending",
-  "active",
-  "cancelled",
-  "defeated",
-  "succeeded",
-  "queued",
-  "expired",
-  "executed",
-] as const;
 
 export interface Proposal {
   readonly id: bigint;
@@ -119,7 +108,7 @@ export async function openDao(fork: Fork, plan: Plan, gate: Cancelling) {
     voteFor: (id: bigint): Promise<string> =>
       fork.sendAs(visitor.address, VOTING.at(governor).castVote(id, FOR)),
 
-    readState: async (id: bigint) => STATES[Number(await fork.view(governorAbi.at(governor).state(id)))],
+    readState: async (id: bigint) => VOTE_STATES[Number(await fork.view(governorAbi.at(governor).state(id)))],
 
     /** The first two are in the governor's clock. `eta` is in unix seconds, and 0 until the proposal is queued. */
     async readStages(id: bigint): Promise<Readonly<Record<"opensAfter" | "closesAfter" | "eta", bigint>>> {

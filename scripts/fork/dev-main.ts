@@ -52,7 +52,7 @@ async function run(system: System, ports: Ports, folder: string): Promise<never>
 }
 
 function describeSystem(
-  { fork, parameters, recordFile, book, dao, gaps }: System,
+  { fork, parameters, recordFile, book, dao, gaps, warnings }: System,
   ports: Ports,
   folder: string,
 ): string {
@@ -70,7 +70,7 @@ function describeSystem(
   ];
 
   return [
-    ...gaps.map(printable),
+    ...[...gaps, ...warnings].map(printable),
     `\nReady after ${Math.round(process.uptime())} s. Ctrl-C stops everything.\n`,
     ...places.map((line) => `  ${line}`),
     `\nThe web app offers the account ${accounts.visitor.address}, which has gas money${dao === null ? "" : " and the votes of a normal quorum"}.`,

@@ -22,7 +22,7 @@ const TIMING = {
   rpcTimeoutMs: 120_000,
   stallMs: STALL_MS,
 };
-const HOOKS_STAGE_MS = 200;
+const JOB_STAGE_MS = 100;
 const POLL_MS = 20;
 const STUCK_MS = 900_000;
 
@@ -86,8 +86,9 @@ async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMembe
     keys: PLAIN_KEYS,
     timing: TIMING,
     http: { listen: `${HOST}:${member.httpPort}` },
-    hooks: hooks && { ...hooks, stageMs: HOOKS_STAGE_MS },
-    ledger: ledger && { ...ledger, keep: isFirst },
+    // With such short turns, several nodes would send the same calls.
+    hooks: isFirst && hooks ? { ...hooks, stageMs: JOB_STAGE_MS } : undefined,
+    ledger: ledger && { ...ledger, keep: isFirst, ...(isFirst && { stageMs: JOB_STAGE_MS }) },
     tripwires: tripwires && { ...tripwires, assets: setup.references },
     pools: pools?.map((pool) => ({ ...pool, fromBlock: setup.firstBlock })),
     ...(isFirst && {
@@ -99,7 +100,7 @@ async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMembe
 
 export type Committee = Awaited<ReturnType<typeof startCommittee>>;
 
-/** The nodes share one process. The first also serves the page, keeps the ledger and runs the keeper. */
+/** The nodes share one process. The first also serves the page, calls the hooks, keeps the ledger and runs the keeper. */
 export async function startCommittee(fork: Fork, setup: CommitteeSetup) {
   const { members } = setup;
   const configs = await Promise.all(members.map((member) => describeNode(fork, setup, member)));
@@ -142,6 +143,19 @@ export async function startCommittee(fork: Fork, setup: CommitteeSetup) {
     /** Waits until every node has logged the event for this round or a later one. */
     awaitEvent: (event: string, round: number): Promise<void> =>
       waitFor(event, () => nodes.every((node) => Number(node.saidLast(event)?.round) >= round)),
+
+    /** Waits until the first node has called steward and guardian in this round or a later one. */
+    awaitHooks: (round: number): Promise<void> =>
+      waitFor("calling the hooks", () => Number(nodes[0]?.saidLast("hooks.finished")?.round) >= round),
+
+    /** Waits until the first node has kept the ledger in this round. Rejects if it has failed to. */
+    awaitLedger: (round: number): Promise<void> =>
+      waitFor("keeping the ledger", () => {
+        if (nodes[0]?.said(["keeping.failed"], round) !== undefined)
+          throw new DevError(`A node could not keep the ledger: read its log in ${resolve("node-0")}.`);
+
+        return nodes[0]?.said(["ledger.kept"], round) !== undefined;
+      }),
 
     /** Waits until every node's tripwires have looked at the block. Resolves with what the first one shows. */
     async awaitLooks(block: number): Promise<TripwiresState> {

@@ -1,5 +1,5 @@
 // Breakwater on a fork of a real chain: deployed, with the pool's feeds in hand, and ready for its nodes.
-import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
@@ -18,6 +18,7 @@ import type { Fork } from "./chain.ts";
 import { openDao } from "./dao.ts";
 import { deployParameters } from "./deployment.ts";
 import type { Deployed } from "./deployment.ts";
+import { claimFolder } from "./folder.ts";
 import { openPool } from "./loans.ts";
 import type { ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
@@ -55,8 +56,7 @@ export async function withSystem<Result>(
   const source = await Source.open(options.fork, options.block, resolve(CACHE_FOLDER));
   say(`Forking chain ${source.chainId} at block ${count(source.block.number)}.`);
 
-  rmSync(place.folder, { recursive: true, force: true });
-  mkdirSync(place.folder, { recursive: true });
+  claimFolder(place.folder);
   process.chdir(place.folder);
 
   const run = async (): Promise<Result> => action(await openSystem(options, source, home, place.port));
@@ -74,7 +74,7 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
   const deployed = await (parameters === null
     ? deployByScript(fork, script ?? "", home)
     : deployParameters(fork, parameters, home));
-  const { deployment, plan, gate } = await openDeployed(fork, deployed);
+  const { deployment, plan, gate, notices } = await openDeployed(fork, deployed);
   requireNamed(options, deployed, deployment, gate?.governor);
 
   const pool = deployment && (await openPool(fork, deployed.recordFile));
@@ -114,17 +114,25 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
       [],
     /** The assets that cannot be moved or scored, a sentence each. */
     gaps: describeGaps(deployed, deployment, market),
+    /** What is doubtful about the loans, and what `check` warns of. */
+    warnings: [...(book?.doubts ?? []), ...notices],
   };
 }
 
 async function openDeployed({ httpUrl }: Fork, { parameters, parametersFile }: Deployed) {
   if (parameters.isGateAlone) {
-    const { plan, canceller } = await openGate(readGateParameters(parametersFile), httpUrl);
-    return { deployment: null, plan, gate: canceller };
+    const { plan, canceller, listNotices } = await openGate(readGateParameters(parametersFile), httpUrl);
+    return { deployment: null, plan, gate: canceller, notices: await listNotices() };
   }
 
   const deployment = await openDeployment(parametersFile, httpUrl, undefined);
-  return { deployment, plan: deployment.plan, gate: deployment.breakwater.canceller };
+  const notices = [
+    ...deployment.notices,
+    ...(await deployment.listGateNotices()),
+    ...((await deployment.input.protocol.listNotices?.()) ?? []),
+  ];
+
+  return { deployment, plan: deployment.plan, gate: deployment.breakwater.canceller, notices };
 }
 
 /** A file that is about something else than the options must not pass for their rehearsal. */
@@ -153,12 +161,7 @@ async function readLoans(pool: ForkPool) {
   const book = await pool.readBook();
 
   const debtUsd = book.loans.reduce((sum, { debt, share = 1 }) => sum + share * usdIn(debt), 0);
-  say(
-    [
-      `Found ${several(book.loans.length, "loan")} with ${usd(debtUsd)} of debt.`,
-      ...(book.doubts ?? []),
-    ].join(" "),
-  );
+  say(`Found ${several(book.loans.length, "loan")} with ${usd(debtUsd)} of debt.`);
   return book;
 }
 

@@ -3,7 +3,7 @@ import { STYLE, element, escaped, tableOf } from "../assess/html.ts";
 import { FAINT, line, svg, text } from "../command-line/svg.ts";
 import { RUNG_WORDS } from "./stage.ts";
 import type { Course, DrillReport, Outcome, Report } from "./types.ts";
-import { LIMITS, describeSubject } from "./verdict.ts";
+import { LIMITS, describeSubject, listPrefaces } from "./verdict.ts";
 
 const CLASSES: Readonly<Record<Outcome, string>> = {
   passed: "passed",
@@ -22,7 +22,7 @@ const OWN_STYLE = `
 const CHART = { width: 320, height: 190, left: 42, right: 312, top: 26, bottom: 168, letter: 12 };
 /** These stay apart for colour-blind readers. */
 const COLOURS = { price: "#52606d", score: "#c2410c", LTV: "#1d6fb8" };
-const RESTRICTED = "#fde3c4";
+const RESTRICTED = "#f59e0b";
 const HOURS_APART = 12;
 
 function drawCourse({ prices, scoresBps, ltvsBps, rungs }: Course): string {
@@ -53,11 +53,19 @@ function drawCourse({ prices, scoresBps, ltvsBps, rungs }: Course): string {
       : [drawLine(shares, colour), text(left + 52 * place, 14, name, letter, "700", "start", colour)];
   });
 
-  const first = rungs.findIndex((rung) => rung > (rungs[0] ?? 0));
-  const restricted = [
-    `<rect x="${toX(first).toFixed(1)}" y="${top}" width="${(right - toX(first)).toFixed(1)}" height="${bottom - top}" fill="${RESTRICTED}"/>`,
-    text(right - 4, top + 14, RUNG_WORDS[rungs[first] ?? 0] ?? "", letter, "400", "end"),
-  ];
+  // Each rung darkens the hours from its own on.
+  const raisedIn = [...rungs.keys()].filter((hour) => (rungs[hour] ?? 0) > (rungs[hour - 1] ?? Infinity));
+  const restricted = raisedIn.flatMap((hour, place) => [
+    `<rect x="${toX(hour).toFixed(1)}" y="${top}" width="${(right - toX(hour)).toFixed(1)}" height="${bottom - top}" fill="${RESTRICTED}" opacity="0.2"/>`,
+    text(
+      right - 4,
+      top + 14 * (place + 1),
+      `${RUNG_WORDS[rungs[hour] ?? 0] ?? ""} from ${hour} h`,
+      letter,
+      "400",
+      "end",
+    ),
+  ]);
   const axes = [
     ...[0, 0.5, 1].flatMap((share) => [
       line(left, toY(share), right, toY(share), FAINT),
@@ -68,7 +76,7 @@ function drawCourse({ prices, scoresBps, ltvsBps, rungs }: Course): string {
       .map((hour) => text(toX(hour), height - 6, `${hour} h`, letter, "400", "middle")),
   ];
 
-  return svg(width, height, [...(first < 0 ? [] : restricted), ...axes, ...drawn]);
+  return svg(width, height, [...restricted, ...axes, ...drawn]);
 }
 
 const toList = (items: readonly string[], attributes = ""): string =>
@@ -98,7 +106,10 @@ function toSection({
 }
 
 export function toHtml(report: Report): string {
-  const { outcome, verdict, gaps, drills } = report;
+  const { outcome, verdict, drills } = report;
+  const prefaces = listPrefaces(report).map(
+    ({ title, points }) => `<section class="flagged">${element("h2", title)}${toList(points)}</section>`,
+  );
   const links = drills.map(
     (drill) =>
       `<li><a class="verdict ${CLASSES[drill.outcome]}" href="#${drill.name}">${escaped(drill.title)} ${element("strong", drill.outcome)}</a></li>`,
@@ -114,7 +125,7 @@ export function toHtml(report: Report): string {
 ${element("p", describeSubject(report), ' class="muted"')}
 <p class="verdict ${CLASSES[outcome]}">${element("strong", verdict)}</p>
 <ul class="drills">${links.join("\n")}</ul>
-${gaps.length === 0 ? "" : `<section class="flagged"><h2>Assets that the drills do not cover</h2>${toList(gaps)}</section>`}
+${prefaces.join("\n")}
 ${drills.map(toSection).join("\n")}</main>
 <footer>Written by <code>breakwater rehearse</code>. ${escaped(LIMITS)}</footer></body></html>
 `;

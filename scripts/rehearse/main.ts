@@ -7,7 +7,8 @@ import { exitAfter } from "../fork/exit.ts";
 import type { ForkOptions } from "../fork/options.ts";
 import { withSystem } from "../fork/system.ts";
 import type { System } from "../fork/system.ts";
-import { passCalmDay, passCrash } from "./drills/markets.ts";
+import { passCalmDay } from "./drills/calm-day.ts";
+import { passCrash } from "./drills/crash.ts";
 import { takeBackGate, voteOnProposals } from "./drills/proposals.ts";
 import { takeBackRoles, takeBackValues } from "./drills/removal.ts";
 import { raiseEveryRung } from "./drills/rungs.ts";
@@ -55,7 +56,7 @@ export function main({ options, drills, isJson }: Input): Promise<never> {
 }
 
 async function rehearse(system: System, chosen: readonly DrillName[]): Promise<Report> {
-  const { fork, parameters, gaps } = system;
+  const { fork, parameters, gaps, warnings } = system;
   const { number, hash, time } = fork.source.block;
 
   const drills: DrillReport[] = [];
@@ -68,11 +69,12 @@ async function rehearse(system: System, chosen: readonly DrillName[]): Promise<R
     );
 
   return {
-    ...judge(drills),
+    ...judge(drills, warnings),
     chainId: fork.source.chainId,
     block: { number, hash, time },
     parameters: { file: basename(parameters.file), sha256: parameters.hash, hashed: parameters.hashed },
     gaps,
+    warnings,
     drills,
   };
 }

@@ -69,5 +69,7 @@ export interface Report {
   };
   /** The assets that cannot be moved or scored, a sentence each. */
   readonly gaps: readonly string[];
+  /** What is doubtful about the loans, and what `check` warns of. */
+  readonly warnings: readonly string[];
   readonly drills: readonly DrillReport[];
 }

@@ -13,7 +13,10 @@ export function judgeDrill(name: DrillName, { isNotRun, ...findings }: Findings)
   return { name, title: DRILL_TITLES[name], outcome, ...findings };
 }
 
-export function judge(drills: readonly DrillReport[]): Pick<Report, "outcome" | "verdict"> {
+export function judge(
+  drills: readonly DrillReport[],
+  warnings: readonly string[],
+): Pick<Report, "outcome" | "verdict"> {
   const select = (outcome: Outcome): readonly DrillReport[] =>
     drills.filter((drill) => drill.outcome === outcome);
   const failed = select("failed");
@@ -22,7 +25,8 @@ export function judge(drills: readonly DrillReport[]): Pick<Report, "outcome" | 
   const caveats = new Set(drills.flatMap((drill) => drill.caveats ?? []));
 
   const ofSkipped = skipped === 0 ? "" : ` ${skipped} ${skipped === 1 ? "was" : "were"} not run.`;
-  const rest = [ofSkipped, ...caveats].join(" ");
+  const ofWarnings = warnings.length === 0 ? [] : [`The report has ${several(warnings.length, "warning")}.`];
+  const rest = [ofSkipped, ...caveats, ...ofWarnings].join(" ");
 
   if (failed.length > 0) {
     const titles = listed(failed.map(({ title }) => `"${title}"`));
@@ -41,6 +45,16 @@ export const describeSubject = ({ chainId, block, parameters }: Report): string 
   `Chain ${chainId} at block ${count(block.number)} of ${moment(block.time)}, whose hash is ${block.hash}. ` +
   `The parameters come from ${parameters.file}, and the SHA-256 of ${parameters.hashed === "file" ? "that file" : "its policies"} is ${parameters.sha256}.`;
 
+/** What a reader should know before the drills. */
+export const listPrefaces = ({
+  warnings,
+  gaps,
+}: Report): readonly { readonly title: string; readonly points: readonly string[] }[] =>
+  [
+    { title: "Warnings", points: warnings },
+    { title: "Assets that the drills cover only in part, or not at all", points: gaps },
+  ].filter(({ points }) => points.length > 0);
+
 /** It ends with the verdict, since that is what stays on the screen. */
 export function toText(report: Report): string {
   const sections = report.drills.map(({ title, outcome, summary, failures, notes = [], table }) =>
@@ -51,10 +65,7 @@ export function toText(report: Report): string {
       ...(table && { table }),
     }),
   );
-  const gaps =
-    report.gaps.length === 0
-      ? []
-      : [sectionAsText({ title: "Assets that the drills do not cover", points: report.gaps })];
+  const prefaces = listPrefaces(report).map(sectionAsText);
 
-  return `${["# Rehearsal", wrapped(describeSubject(report)), ...gaps, ...sections, "# Verdict", wrapped(LIMITS), wrapped(report.verdict)].join("\n\n")}\n`;
+  return `${["# Rehearsal", wrapped(describeSubject(report)), ...prefaces, ...sections, "# Verdict", wrapped(LIMITS), wrapped(report.verdict)].join("\n\n")}\n`;
 }

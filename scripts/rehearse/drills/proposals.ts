@@ -18,6 +18,8 @@ const CLASSES = ["Low", "Elevated", "Strict"] as const;
 const MOST_ROUNDS = 4;
 /** What an empty treasury is given. */
 const TREASURY = parseEther("1000");
+/** Votes that changed hands in so many blocks raise every proposal's score, so these pass first. */
+const QUIET_BLOCKS = 7_200;
 const DAY_S = 86_400;
 
 const ABI = new Abi([
@@ -76,6 +78,7 @@ export async function voteOnProposals(system: System): Promise<Findings> {
 
   const { attacker, delegate } = fork.accounts;
   const { calls, isEmpty } = await draftDrain(system, dao);
+  await fork.request("hardhat_mine", toQuantity(QUIET_BLOCKS), "0x1");
 
   return withNodes(system, "proposals", async (clock) => {
     const drain = await dao.propose(attacker.address, calls, "# Routine maintenance");
@@ -155,31 +158,46 @@ export async function takeBackGate(system: System): Promise<Findings> {
   if (dao === null) return notRun(NO_GOVERNOR);
 
   const { canceller, gate } = dao;
+  const { attacker, delegate } = fork.accounts;
   const waitUntil = async (time: number): Promise<void> => fork.mineAt(Math.max(time, await fork.now()) + 1);
   const reach = async (timepoint: bigint): Promise<void> => waitUntil(await dao.approach(timepoint));
 
-  const pass = async (calls: readonly Transaction[], text: string): Promise<boolean> => {
-    const proposal = await dao.propose(fork.accounts.delegate.address, calls, text);
+  const vote = async (calls: readonly Transaction[], text: string): Promise<Proposal> => {
+    const proposal = await dao.propose(delegate.address, calls, text);
     const { opensAfter, closesAfter } = await dao.readStages(proposal.id);
 
     await reach(opensAfter + 1n);
     await dao.voteFor(proposal.id);
     await reach(closesAfter + 1n);
-
-    const isCancellable = (await fork.tryCall(fork.accounts.attacker.address, proposal.cancel)) !== null;
-    return !isCancellable && tryToExecute(system, dao, proposal, waitUntil);
+    return proposal;
   };
+
+  const isCancellable = async ({ cancel }: Proposal): Promise<boolean> =>
+    (await fork.tryCall(attacker.address, cancel)) !== null;
+
+  const pass = async (calls: readonly Transaction[], text: string): Promise<boolean> => {
+    const proposal = await vote(calls, text);
+
+    return !(await isCancellable(proposal)) && tryToExecute(system, dao, proposal, waitUntil);
+  };
+
+  await waitUntil(0);
+  const drain = await vote((await draftDrain(system, dao)).calls, "# Routine maintenance");
 
   const start = await fork.now();
   const fail = (failure: string): Findings => ({
-    summary: "The normal quorum could not remove the gate.",
+    summary: "The normal quorum could not remove the gate safely.",
     failures: [failure],
   });
-  await waitUntil(start);
+
   if (!(await pass([toTransaction(callOf(canceller, "retire", []))], "# Retire the gate")))
     return fail("The proposal that retires the canceller could be cancelled, or could not be executed.");
 
   await reach((await canceller.gatedUntil()) + 1n);
+  if (await isCancellable(drain)) await fork.sendAs(attacker.address, drain.cancel);
+  if (await tryToExecute(system, dao, drain, waitUntil))
+    return fail("A drain that had missed its raised quorum was executed after the gate's retirement.");
+
   const roles = ABI.at(await canceller.roleSource());
   const role = await canceller.role();
   const isExecuted = await pass(
@@ -196,5 +214,8 @@ export async function takeBackGate(system: System): Promise<Findings> {
   return {
     summary: `With the committee switched off, the normal quorum retired the gate in one vote, and took its role in a second.${time}`,
     failures: [],
+    notes: [
+      "A drain that had passed before, with the normal quorum only, was not freed by the retirement. While the nodes are off, somebody else must cancel such a proposal before it is executed.",
+    ],
   };
 }

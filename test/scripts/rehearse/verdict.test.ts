@@ -13,11 +13,12 @@ function aReport(...findings: readonly Findings[]): Report {
   const block = { number: 1, hash: "0xb10c", time: 0 };
 
   return {
-    ...judge(drills),
+    ...judge(drills, []),
     chainId: 1,
     block,
     parameters: { file: "pool.json", sha256: "5ha", hashed: "file" },
     gaps: [],
+    warnings: [],
     drills,
   };
 }
@@ -47,6 +48,7 @@ describe("The verdict of a rehearsal", () => {
     const report = {
       ...aReport({ summary: name, failures: [name], notes: [name], table, courses: [course] }),
       gaps: [name],
+      warnings: [name],
     };
 
     expect(toHtml(report)).to.contain("&#60;script&#62;").and.not.contain("<script");

@@ -1,0 +1,151 @@
+// Lets a calm day pass with all of the nodes' jobs, and counts its gas.
+import { formatEther, formatUnits, parseUnits, toQuantity } from "ethers";
+import { count, listed } from "../../assess/words.ts";
+import { startProgress } from "../../command-line/terminal.ts";
+import type { OpenDeployment } from "../../deploy/open.ts";
+import type { Clock } from "../../fork/clock.ts";
+import type { System } from "../../fork/system.ts";
+import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
+import { NO_POOL, RUNG_WORDS, withNodes } from "../stage.ts";
+import { notRun } from "../types.ts";
+import type { Findings } from "../types.ts";
+import {
+  addHour,
+  beginHistories,
+  describeLtv,
+  describePeak,
+  describeUnscored,
+  findNewRung,
+  findTightening,
+} from "./hours.ts";
+import type { History } from "./hours.ts";
+
+/** The first ratings fill new storage, so their gas is taken from the last of these hours of the second day. */
+const LATER_HOURS = 3;
+/** In wei. A chain with a lower base fee charges by tips, or is a test chain. */
+const LEAST_BASE_FEE = 100_000n;
+
+interface Costs {
+  /** Of the first day. */
+  readonly gas: number;
+  /** Of a day on which forecasts are rated too; null if that was not measured. */
+  readonly laterDayGas: number | null;
+}
+
+/** Each block of the fork has one transaction at most. */
+async function countGas({ fork }: System, action: () => Promise<void>): Promise<number> {
+  const firstBlock = Number(await fork.request("eth_blockNumber")) + 1;
+  await action();
+
+  const pricer = fork.accounts.pricer.address.toLowerCase();
+  let gas = 0;
+
+  for (let number = Number(await fork.request("eth_blockNumber")); number >= firstBlock; number--) {
+    const { gasUsed, transactions } = (await fork.request(
+      "eth_getBlockByNumber",
+      toQuantity(number),
+      true,
+    )) as {
+      readonly gasUsed: string;
+      readonly transactions: readonly { readonly from: string }[];
+    };
+    if (transactions.some(({ from }) => from.toLowerCase() !== pricer)) gas += Number(gasUsed);
+  }
+
+  return gas;
+}
+
+/** Resolves with the gas that the nodes have spent on the round, and on the ledger. */
+async function passWholeHour(system: System, clock: Clock) {
+  const ofRound = await countGas(system, () => clock.passHour());
+  const ofLedger = await countGas(system, () => clock.keepLedger());
+
+  return { ofRound, ofLedger };
+}
+
+async function passDay(system: System, deployment: OpenDeployment) {
+  const { horizon, roundLength } = deployment.input.parameters.oracle;
+  let histories = await beginHistories(system, deployment);
+
+  return withNodes(system, "calm-day", async (clock) => {
+    const tell = startProgress(DAY_HOURS);
+    let gas = 0;
+    let ofRounds = 0;
+
+    for (let hour = 1; hour <= DAY_HOURS; hour++) {
+      const { ofRound, ofLedger } = await passWholeHour(system, clock);
+      gas += ofRound + ofLedger;
+      ofRounds += ofRound;
+
+      histories = await addHour(system, deployment, histories);
+      tell(DAY_HOURS - hour, `Hour ${hour} of ${DAY_HOURS}`);
+    }
+
+    let laterDayGas: number | null = null;
+    if (horizon <= DAY_HOURS * HOUR_S && roundLength === HOUR_S)
+      for (let hour = 0; hour < LATER_HOURS; hour++)
+        laterDayGas = ofRounds + DAY_HOURS * (await passWholeHour(system, clock)).ofLedger;
+
+    return { histories, costs: { gas, laterDayGas } };
+  });
+}
+
+function listRestrictions(history: History): readonly string[] {
+  const { market, hours } = history;
+  const rung = findNewRung(history);
+
+  return [
+    ...(rung > 0 ? [`${market.symbol} got the rung "${RUNG_WORDS[rung] ?? ""}".`] : []),
+    ...(hours.some(({ band }) => band === market.steward?.bands.length)
+      ? [`${market.symbol} reached the steward's last band, with a score of ${describePeak(history)}.`]
+      : []),
+  ];
+}
+
+function describeCalm(histories: readonly History[]): string {
+  const trimmed = histories
+    .filter((history) => findTightening(history) >= 0 && history.hours.some(({ band }) => band > 0))
+    .map(({ market }) => market.symbol);
+
+  return trimmed.length === 0
+    ? "Nothing was restricted."
+    : `No market was restricted, but the steward's lower bands trimmed ${listed(trimmed)}.`;
+}
+
+function describeCosts({ gas, laterDayGas }: Costs, baseFee: bigint): string {
+  const first = `This first day cost ${count(gas)} gas`;
+  if (laterDayGas === null)
+    return `${first}, with at most one round an hour. A later day is measured only for hourly rounds and a horizon of up to a day, and it may cost much more.`;
+
+  const round = (amount: string): string =>
+    Number(amount).toLocaleString("en-US", { maximumSignificantDigits: 2 });
+  const later = `${first}. From the second day on, the nodes also rate their forecasts, and a day costs about ${round(String(laterDayGas))} gas.`;
+
+  const wei = baseFee < LEAST_BASE_FEE ? parseUnits("1", "gwei") : baseFee;
+  const price = `${wei === baseFee ? "this block's base fee of " : ""}${round(formatUnits(wei, "gwei"))} gwei`;
+  return `${later} At ${price}, that is ${round(formatEther(BigInt(laterDayGas) * wei))} of the chain's currency.`;
+}
+
+export async function passCalmDay(system: System): Promise<Findings> {
+  const { deployment, fork } = system;
+  if (deployment === null) return notRun(NO_POOL);
+  if (deployment.breakwater.guarded.length === 0) return notRun("No asset has a policy.");
+
+  const { histories, costs } = await passDay(system, deployment);
+  const { baseFee } = fork.source.block;
+  const restrictions = histories.flatMap(listRestrictions);
+
+  return {
+    summary: `${restrictions.length === 0 ? describeCalm(histories) : "A calm day brought restrictions."} ${describeCosts(costs, baseFee)}`,
+    failures: [...restrictions, ...histories.flatMap(describeUnscored)],
+    notes: [
+      "The day repeats the calmest one in the feeds' real history. It follows the real days before the fork, so a stormy week can still raise its scores.",
+      "A later day's ratings are estimated from one of its hours. Gas is counted by Ethereum's rules of Osaka, without tips and without a rollup's fee for data.",
+    ],
+    table: {
+      head: ["asset", "highest score", "LTV"],
+      rows: histories.map((history) => [history.market.symbol, describePeak(history), describeLtv(history)]),
+    },
+    figures: { ...costs, baseFeeWei: String(baseFee) },
+  };
+}
