@@ -5,6 +5,7 @@ import type { OpenDeployment } from "../../deploy/open.ts";
 import { addressOf, callOf } from "../../deploy/plan.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
 import { listRevocations } from "../lenders/revocations.ts";
 import { openLender } from "../lenders/tester.ts";
 import { NO_POOL, isolate, listLadders, raise, readTerms, toTransaction } from "../stage.ts";
@@ -158,12 +159,18 @@ export async function takeBackValues(system: System): Promise<Findings> {
   const changed = listChanged(before, await readSettings());
   await revoke(system);
 
+  let longestWaitS = 0;
+
   // One call may restore several values, so each is read again.
   for (const call of lender.ownersRights) await fork.sendAs(admin, call);
   for (const { name, read, write } of settings) {
     if ((await read()) === before.get(name)) continue;
 
-    for (const call of await write(before.get(name) as never)) await fork.sendAs(admin, call);
+    for (const { waitS = 0, ...call } of await write(before.get(name) as never)) {
+      if (waitS > 0) await fork.mineAt((await fork.now()) + waitS);
+      await fork.sendAs(admin, call);
+      longestWaitS = Math.max(longestWaitS, waitS);
+    }
   }
 
   const left = [
@@ -178,7 +185,15 @@ export async function takeBackValues(system: System): Promise<Findings> {
   return {
     summary: `The adapters went as far as the policies allow, which changed ${several(changed.length, "value")}. ${failures.length > 0 ? "Not all came back." : "The owner then restored each value with the pool's own functions."}`,
     failures,
-    notes: deployment.breakwater.caps === null ? [] : ["Caps that trail usage were not moved."],
+    notes: [
+      ...(longestWaitS === 0
+        ? []
+        : [
+            `The owner had to wait ${several(Math.ceil(longestWaitS / HOUR_S), "hour")} for the pool's own timelock.`,
+          ]),
+      ...(lender.notes ?? []),
+      ...(deployment.breakwater.caps === null ? [] : ["Caps that trail usage were not moved."]),
+    ],
     figures: { changed },
   };
 }

@@ -33,7 +33,10 @@ function pickSample(loans: readonly Loan[]): readonly { readonly loan: Loan; rea
       if (!sample.has(`holds ${asset}`)) sample.set(`holds ${asset}`, { loan, debt: largest });
   }
 
-  return [...new Map([...sample.values()].map((one) => [`${one.loan.borrower} ${one.debt}`, one])).values()];
+  // On Morpho, one borrower can have a loan in each market.
+  return [
+    ...new Map([...sample.values()].map((one) => [`${loans.indexOf(one.loan)} ${one.debt}`, one])).values(),
+  ];
 }
 
 /** The borrowers whom the pool itself would let be liquidated, or of whom it says nothing. */
@@ -126,6 +129,11 @@ export async function raiseEveryRung(system: System): Promise<Findings> {
     ([, words, , repaid]) =>
       words === RUNG_WORDS[PAUSE] && repaid?.startsWith(`${repayable.length} of`) === false,
   );
+  const whatWasAsked =
+    PROTOCOLS[pool.found.protocol].healthOf === undefined
+      ? `The pool has ${several(sound.length, "sound loan")}, and cannot be asked about their health.`
+      : `The pool was asked about the ${several(asked.length, "sound loan")} closest to liquidation, of ${sound.length}.`;
+
   return {
     summary:
       failures.length > 0
@@ -133,7 +141,7 @@ export async function raiseEveryRung(system: System): Promise<Findings> {
         : `Under each of ${several(rows.length, "rung")}, sound loans stayed sound${isPauseStopping ? ". They could be repaid under every rung but a pause" : " and could be repaid"}.`,
     failures,
     notes: [
-      `The pool was asked about the ${several(asked.length, "sound loan")} closest to liquidation, of ${sound.length}. Real calls tried to liquidate and to repay ${trials.length}: for each asset, the weakest loan that holds it and the weakest that owes it.`,
+      `${whatWasAsked} Real calls tried to liquidate and to repay ${trials.length}: for each asset, the weakest loan that holds it and the weakest that owes it.`,
       ...(repayable.length < trials.length
         ? [`${trials.length - repayable.length} of these could not be repaid even without a restriction.`]
         : []),

@@ -6,13 +6,15 @@ import type { Loan } from "../../../committee/pool/loan.ts";
 import type { ProtocolName } from "../../../committee/pool/protocols.ts";
 import { usdOf } from "../../../committee/pool/reader.ts";
 import type { Priced } from "../../../committee/pool/reader.ts";
+import { usd as formatUsd } from "../../assess/words.ts";
 import type { OpenDeployment } from "../../deploy/open.ts";
 import type { Transaction } from "../../fork/chain.ts";
 import type { System } from "../../fork/system.ts";
 import { openAave } from "./aave.ts";
 import { openComet } from "./comet.ts";
 import { openCompoundV2 } from "./compound-v2.ts";
-import type { Lender } from "./types.ts";
+import { openMorpho } from "./morpho.ts";
+import type { Lender, SharedMarket, UserCalls, VaultLender } from "./types.ts";
 
 /** The first of these that the pool's supply cap allows is pledged. */
 const PLEDGES_USD = [100_000, 10_000, 1_000];
@@ -20,18 +22,21 @@ const PLEDGES_USD = [100_000, 10_000, 1_000];
 const SEARCH = { leastUsd: 200, mostUsd: 400_000, steps: 11 };
 /** The part of a debt that is repaid or liquidated. */
 const TRIED_SHARE = 0.01;
+/** Rounding can leave less than this in a market from which a vault has withdrawn. */
+const DUST_USD = 1;
 
 const LENDERS: Readonly<
-  Partial<Record<ProtocolName, (system: System, deployment: OpenDeployment) => Promise<Lender>>>
+  Partial<Record<ProtocolName, (system: System, deployment: OpenDeployment) => Promise<Lender | VaultLender>>>
 > = {
   aave: openAave,
   comet: openComet,
   compoundV2: openCompoundV2,
+  morpho: openMorpho,
   venus: openCompoundV2,
 };
 
 /** Null for a pool whose calls are not known here. */
-export async function openLender(system: System): Promise<Lender | null> {
+export async function openLender(system: System): Promise<Lender | VaultLender | null> {
   const { pool, deployment } = system;
 
   return (pool && deployment && (await LENDERS[pool.found.protocol]?.(system, deployment))) ?? null;
@@ -47,6 +52,22 @@ export interface LoanTrial {
 const toUnits = (usd: number, { price, unit }: Priced): bigint =>
   (BigInt(Math.ceil(usd * 1e8)) * unit) / price + 1n;
 
+const listMarketsOf = ({ markets }: VaultLender, token: Hex): readonly SharedMarket[] =>
+  markets.filter(({ collateral }) => collateral === token);
+
+/** A loan does not name its market, and a borrower may owe in several of one collateral. */
+async function findMarket(
+  markets: readonly SharedMarket[],
+  borrower: string,
+  debt: bigint,
+): Promise<SharedMarket | undefined> {
+  const gaps = await Promise.all(
+    markets.map(async ({ readDebt }) => Math.abs(Number((await readDebt(borrower)) - debt))),
+  );
+
+  return markets[gaps.indexOf(Math.min(...gaps))];
+}
+
 export type Tester = NonNullable<Awaited<ReturnType<typeof openTester>>>;
 
 /** Dollars count at the pool's prices of the fork's block. */
@@ -57,20 +78,20 @@ export async function openTester(system: System) {
 
   const { address } = fork.accounts.tester;
   const priced = book.assets.filter(({ price }) => price > 0n);
+  const isVault = "markets" in lender;
+  const hasErrorCodes = !isVault && lender.hasErrorCodes === true;
 
   const works = async (call: Transaction | null): Promise<boolean> => {
     const answer = call && (await fork.tryCall(address, call));
-    return (
-      answer !== null && (lender.hasErrorCodes !== true || answer.length !== 66 || BigInt(answer) === 0n)
-    );
+    return answer !== null && (!hasErrorCodes || answer.length !== 66 || BigInt(answer) === 0n);
   };
 
   /** The tester then has at least this amount, and the pool may take it. */
-  const provide = async (token: Hex, amount: bigint): Promise<boolean> => {
+  const provide = async (market: UserCalls, token: Hex, amount: bigint): Promise<boolean> => {
     if (token === NATIVE) return true;
 
     const its = tokenAbi.at(token);
-    const spender = lender.spenderOf(token);
+    const spender = market.spenderOf(token);
     if ((await fork.view(its.allowance(address, spender))) === 0n)
       await fork.sendAs(address, its.approve(spender, MaxUint256));
 
@@ -78,33 +99,55 @@ export async function openTester(system: System) {
   };
 
   /** The largest loan of an asset, if that is more than `leastUsd`. */
-  const findLoan = async (asset: Priced, leastUsd: number): Promise<number> => {
+  const findLoan = async (market: UserCalls, asset: Priced, leastUsd: number): Promise<number> => {
     let known = toUnits(leastUsd + SEARCH.leastUsd, asset);
     let tooMuch = toUnits(SEARCH.mostUsd, asset);
-    if (!(await works(lender.borrow(asset.asset, known, address)))) return leastUsd;
+    if (!(await works(market.borrow(asset.asset, known, address)))) return leastUsd;
 
     for (let step = 0; step < SEARCH.steps; step++) {
       const amount = (known + tooMuch) / 2n;
-      if (await works(lender.borrow(asset.asset, amount, address))) known = amount;
+      if (await works(market.borrow(asset.asset, amount, address))) known = amount;
       else tooMuch = amount;
     }
 
     return usdOf(known, asset);
   };
 
-  /** The largest single loan that the tester could take now. */
+  /** The largest single loan that the tester could take now. Other lenders' money does not count for a vault. */
   const findBorrowable = async (): Promise<number> => {
     let most = 0;
-    for (const asset of priced) most = await findLoan(asset, most);
+
+    for (const asset of priced) {
+      if (!isVault) most = await findLoan(lender, asset, most);
+
+      for (const market of isVault ? lender.markets : []) {
+        const loanUsd = await findLoan(market, asset, 0);
+        if (loanUsd > 0) most = Math.max(most, Math.min(loanUsd, usdOf(await market.readExposed(), asset)));
+      }
+    }
 
     return most;
   };
 
-  const canBorrow = async (): Promise<boolean> => {
+  const canBorrow = async (market: UserCalls): Promise<boolean> => {
     for (const asset of priced)
-      if (await works(lender.borrow(asset.asset, toUnits(SEARCH.leastUsd, asset), address))) return true;
+      if (await works(market.borrow(asset.asset, toUnits(SEARCH.leastUsd, asset), address))) return true;
 
     return false;
+  };
+
+  const pledgeIn = async (market: UserCalls, asset: Priced): Promise<number | null> => {
+    for (const usd of PLEDGES_USD) {
+      const amount = toUnits(usd, asset);
+      const [supply, ...others] = market.pledge(asset.asset, amount, address);
+      if (supply === undefined) return 0;
+      if (!(await provide(market, asset.asset, amount)) || !(await works(supply))) continue;
+
+      for (const call of [supply, ...others]) if (await works(call)) await fork.sendAs(address, call);
+      return (await canBorrow(market)) ? usd : null;
+    }
+
+    return null;
   };
 
   return {
@@ -114,18 +157,31 @@ export async function openTester(system: System) {
     async pledge(token: Hex): Promise<number | null> {
       const asset = priced.find((one) => one.asset === token);
       if (asset === undefined) return null;
+      if (!isVault) return pledgeIn(lender, asset);
+      if (lender.hasUnknownMarkets) return null;
 
-      for (const usd of PLEDGES_USD) {
-        const amount = toUnits(usd, asset);
-        const [supply, ...others] = lender.pledge(token, amount, address);
-        if (supply === undefined) return 0;
-        if (!(await provide(token, amount)) || !(await works(supply))) continue;
+      let pledgedUsd: number | null = null;
+      for (const market of listMarketsOf(lender, token))
+        pledgedUsd = (await pledgeIn(market, asset)) ?? pledgedUsd;
 
-        for (const call of [supply, ...others]) if (await works(call)) await fork.sendAs(address, call);
-        return (await canBorrow()) ? usd : null;
-      }
+      return pledgedUsd;
+    },
 
-      return null;
+    /**
+     * Says what a vault has left to borrow against a frozen collateral; null if nothing. The tester's loan cannot show a sum
+     * that is smaller than its collateral, although a smaller borrower would gain by taking it.
+     */
+    async describeExposure(token: Hex): Promise<string | null> {
+      if (!isVault) return null;
+
+      let exposed = 0n;
+      for (const { readExposed } of listMarketsOf(lender, token)) exposed += await readExposed();
+
+      const lent = priced.find(({ asset }) => asset === lender.lent);
+      if (exposed === 0n || (lent !== undefined && usdOf(exposed, lent) < DUST_USD)) return null;
+
+      const sum = lent === undefined ? "some" : formatUsd(usdOf(exposed, lent));
+      return `${sum} of the vault's money could still be borrowed against it. ${lender.remedy}`;
     },
 
     /** None if the fork cannot give the tester the token. @param debt The place of the owed asset in the book. */
@@ -137,14 +193,18 @@ export async function openTester(system: System) {
       const held = book.assets[collateral.toSorted((a, b) => b.usd - a.usd)[0]?.asset ?? -1];
       if (owed === undefined || held === undefined || owed.price === 0n) return [];
 
-      const amount = toUnits(TRIED_SHARE * (debts.find(({ asset }) => asset === debt)?.usd ?? 0), owed);
-      if (!(await provide(owed.asset, amount))) return [];
+      const debtUsd = debts.find(({ asset }) => asset === debt)?.usd ?? 0;
+      const amount = toUnits(TRIED_SHARE * debtUsd, owed);
+      const market = isVault
+        ? await findMarket(listMarketsOf(lender, held.asset), borrower, toUnits(debtUsd, owed))
+        : lender;
+      if (market === undefined || !(await provide(market, owed.asset, amount))) return [];
 
       return [
         {
           borrower,
-          canRepay: () => works(lender.repay(owed.asset, amount, borrower)),
-          canLiquidate: () => works(lender.liquidate(owed.asset, amount, borrower, held.asset)),
+          canRepay: () => works(market.repay(owed.asset, amount, borrower)),
+          canLiquidate: () => works(market.liquidate(owed.asset, amount, borrower, held.asset)),
         },
       ];
     },
