@@ -18,6 +18,9 @@ const STUCK_FALL = 0.4;
 /** Without a reference price only a jump can trip a rule, and that does so within these blocks. */
 const BLIND_BLOCKS = 4;
 
+const VAULT_NOTE =
+  "Only the vault's own money is counted, because nobody can stop a market of Morpho Blue. What was lent before stays at risk, and a MetaMorpho vault's shareholders can still use a wrong price.";
+
 interface Fault {
   readonly name: string;
   /** What the asset is really worth afterwards, as a multiple of its price before. */
@@ -59,6 +62,8 @@ interface Trial {
   readonly borrowableUsd: number | null;
   /** Whether nodes restored the freeze after somebody had reopened borrowing; null where assets share no switch. */
   readonly isRestored: boolean | null;
+  /** What the freeze of a vault has left to borrow, in words. */
+  readonly exposure: string | null;
 }
 
 interface Subject {
@@ -94,6 +99,7 @@ async function tryFault(
     collateralUsd: pledgedUsd && pledgedUsd * fault.worth,
     borrowableUsd: pledgedUsd && ((await tester?.findBorrowable()) ?? null),
     isRestored,
+    exposure: blocks === null ? null : ((await tester?.describeExposure(asset.token)) ?? null),
   };
 }
 
@@ -113,6 +119,7 @@ function describeFailures({
   collateralUsd,
   borrowableUsd,
   isRestored,
+  exposure,
 }: Trial): readonly string[] {
   if (isBlind && blocks === null) return [];
   if (blocks === null)
@@ -123,6 +130,7 @@ function describeFailures({
     return [
       `The freeze of ${symbol} was not restored after the owner had reopened borrowing for another asset.`,
     ];
+  if (exposure !== null) return [`${symbol} was frozen, but ${exposure}`];
 
   const isDrained = (borrowableUsd ?? 0) > (collateralUsd ?? Infinity);
   return isDrained
@@ -239,6 +247,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
       "Only assets that have a guardian's policy, and whose price the fork can move, are tried.",
       "On the fork every rule orders a freeze. On a real chain each member chooses that in node.json, and a rule only alerts by default. A feed stands in for an asset's exchanges.",
       "The collateral was supplied before the price went wrong. It is not measured where a supply cap is full, where the fork cannot make the token, or where the pool refused a small loan against it.",
+      ...(pool.found.protocol === "morpho" ? [VAULT_NOTE] : []),
     ],
     table: { head: ["asset", "frozen", "could still be borrowed"], rows: trials.map(toRow) },
     figures: { trials },
