@@ -18,7 +18,7 @@ const LARGEST_CAP_TOKENS = 1e12;
 const SMALLEST_CAP_TOKENS = 100;
 
 export const readMorphoMarket: ReadMarket = async (pool, found, at) => {
-  const { version, markets = [], morpho = pool } = (await readVault(pool, at)) ?? {};
+  const { version, markets = [], inner = [], morpho = pool } = (await readVault(pool, at)) ?? {};
   const its = vaultAbi.at(pool);
   const plain = await listPlainReserves(found, at);
   const lentUnit = 10 ** (plain[0]?.decimals ?? 0);
@@ -37,6 +37,11 @@ export const readMorphoMarket: ReadMarket = async (pool, found, at) => {
 
   const readCollateral = async (reserve: Reserve): Promise<Reserve> => {
     const market = findMarket(reserve);
+    if (market?.cap === 0n && market.lenders.every(({ address }) => inner.includes(address)))
+      return {
+        ...reserve,
+        whyLeftOut: "The vault reaches it only through a MetaMorpho vault, and has no cap of it.",
+      };
     if (market === undefined || market.cap === 0n)
       return { ...reserve, whyLeftOut: "The vault lends to no market of it." };
 
