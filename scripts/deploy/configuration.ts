@@ -48,7 +48,8 @@ const marketBatches = (
     callOf(parameterFeed, "bind", [marketId, UPDATE_TYPE, asset]),
   );
   const batches: Batch[] = [];
-  for (let first = 0; first < names.length; first += NAMES_AT_ONCE) {
+  // Pegs and liquidity get no names, but they are listed all the same.
+  for (let first = 0; first < (first === 0 ? events : names).length; first += NAMES_AT_ONCE) {
     const some = names.slice(first, first + NAMES_AT_ONCE);
     const gas = 100_000 + 130_000 * some.length;
     batches.push(
