@@ -74,8 +74,10 @@ export async function readPrices(
         ? { kind: "none", why: `${feed} gets no score, since ${sight}` }
         : { kind: "peg", leg };
     }
-    if (own === undefined || own.days === 0 || history.closes.get(leg.feed)?.at(-1) === null)
+    if (own === undefined || own.days === 0)
       return { kind: "none", why: `${feed} lacks the rounds of the last 40 days` };
+    if (history.closes.get(leg.feed)?.at(-1) === null)
+      return { kind: "none", why: `${feed} has had no round for over two hours` };
     return { kind: "fall", leg, forecasts: other !== undefined && other.days > own.days ? other : own };
   };
   return new Map([...legs].map(([reserve, leg]) => [reserve, priceOf(leg)]));
