@@ -97,6 +97,19 @@ export async function startFork(source: Source, port: number) {
   const tryView = async <Answer>(view: View<Answer>): Promise<Answer | null> =>
     view.decode(await tryCall(MULTICALL, view));
 
+  /** The slots that a call reads, the last one first. */
+  async function listSlots({ target, data }: Transaction): Promise<readonly string[]> {
+    const options = { disableMemory: true, disableStorage: true };
+    const { structLogs } = (await request("debug_traceCall", { to: target, data }, "latest", options)) as {
+      readonly structLogs: readonly { readonly op: string; readonly stack: readonly string[] }[];
+    };
+
+    return structLogs
+      .filter(({ op }) => op === "SLOAD")
+      .map(({ stack }) => toQuantity(BigInt(`0x${stack.at(-1)?.replace(/^0x/, "") ?? "0"}`)))
+      .reverse();
+  }
+
   return {
     ...chain,
     source,
@@ -106,6 +119,7 @@ export async function startFork(source: Source, port: number) {
     forget: views.forget,
     tryCall,
     tryView,
+    listSlots,
 
     async view<Answer>(view: View<Answer>): Promise<Answer> {
       const answer = await tryView(view);
@@ -150,18 +164,8 @@ export async function startFork(source: Source, port: number) {
     /** Gives tokens to an account that has none, by writing its balance. Resolves with false if the token keeps that elsewhere. */
     async giveTokens(token: string, holder: string, amount: bigint): Promise<boolean> {
       const balanceOf = tokenAbi.at(token).balanceOf(holder);
-      const options = { disableMemory: true, disableStorage: true };
-      const { structLogs } = (await request(
-        "debug_traceCall",
-        { to: token, data: balanceOf.data },
-        "latest",
-        options,
-      )) as {
-        readonly structLogs: readonly { readonly op: string; readonly stack: readonly string[] }[];
-      };
 
-      for (const { stack } of structLogs.filter(({ op }) => op === "SLOAD").reverse()) {
-        const slot = toQuantity(BigInt(`0x${stack.at(-1)?.replace(/^0x/, "") ?? "0"}`));
+      for (const slot of await listSlots(balanceOf)) {
         const before = await request("eth_getStorageAt", token, slot, "latest");
 
         await request("hardhat_setStorageAt", token, slot, toBeHex(amount, 32));

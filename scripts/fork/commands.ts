@@ -8,7 +8,7 @@ import { DevError } from "../dev/ports.ts";
 const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
 
 /** In the run's folder, which is the working directory. */
-const LOG_FILE = "setup.log";
+export const LOG_FILE = "setup.log";
 
 interface ProgramOptions {
   readonly cwd?: string;

@@ -101,7 +101,7 @@ export class ForkControls {
     const { market } = this.#system;
 
     for (let hour = 0; hour < MOVE_HOURS; hour++) {
-      market.move(asset, factor ** (1 / MOVE_HOURS));
+      market.move([asset], factor ** (1 / MOVE_HOURS));
       await this.#clock.passHour();
     }
 
@@ -114,7 +114,7 @@ export class ForkControls {
     await this.#clock.passHour();
 
     if (!market.isWrong(asset)) market.setWrong(asset, 1);
-    market.move(asset, factor);
+    market.move([asset], factor);
     const stuck = `The pool's feed is stuck, while ${this.#describePrice(asset)}.`;
 
     if (pool === null || asset.references.length === 0) {

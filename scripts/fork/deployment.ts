@@ -1,7 +1,8 @@
 // Deploys on the fork with `deploy`, and executes what that asks of others in their names.
 import { existsSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { parseUnits } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
@@ -9,8 +10,8 @@ import type { Step } from "../deploy/plan.ts";
 import { writeJson } from "../deploy/record.ts";
 import { writeKey } from "../dev/deployment.ts";
 import { DevError } from "../dev/ports.ts";
-import type { Fork } from "./chain.ts";
-import { runBreakwater } from "./commands.ts";
+import type { Fork, Transaction } from "./chain.ts";
+import { LOG_FILE, runBreakwater } from "./commands.ts";
 import { createMembers } from "./nodes.ts";
 import type { ForkMember } from "./nodes.ts";
 import { fitToFork, listModels } from "./parameters.ts";
@@ -24,6 +25,11 @@ const PROPOSAL_FOLDERS = ["proposal", "dao-proposal"].map((name) => join(FOLDER,
 
 /** A large pool's policies take several proposals. */
 const MOST_PROPOSALS = 20;
+
+const GOVERNOR = new Abi([
+  "function timelock() view returns (address)",
+  "function votingPeriod() view returns (uint256)",
+]);
 
 export interface Deployed {
   readonly parameters: Parameters;
@@ -40,7 +46,7 @@ export type Grant = Pick<Step, "title" | "by" | "to" | "data"> & Partial<Pick<St
 
 interface ProposalFile {
   readonly executor: string;
-  readonly calls: readonly { readonly to: string; readonly data: string }[];
+  readonly calls: readonly { readonly title: string; readonly to: string; readonly data: string }[];
 }
 
 export async function deployParameters(fork: Fork, parameters: Parameters, home: string): Promise<Deployed> {
@@ -78,6 +84,28 @@ export async function giveDeployer(fork: Fork, token: string, amount: bigint): P
   );
 }
 
+/**
+ * OpenZeppelin's Governor obeys its timelock only within a proposal's execution, and a vote would leave the pool's feeds days
+ * behind. So a governor is made its own executor for such a call.
+ */
+async function execute(fork: Fork, executor: string, call: Transaction): Promise<void> {
+  const { target } = call;
+  const isRefused = (await fork.tryCall(executor, call)) === null;
+  const digits = executor.slice(2).toLowerCase();
+
+  for (const slot of isRefused ? await fork.listSlots(GOVERNOR.at(target).timelock()) : []) {
+    const word = (await fork.request("eth_getStorageAt", target, slot, "latest")) as string;
+    if (!word.includes(digits) || (await fork.tryView(GOVERNOR.at(target).votingPeriod())) === null) continue;
+
+    await fork.request("hardhat_setStorageAt", target, slot, word.replace(digits, target.slice(2)));
+    await fork.sendAs(target, call);
+    await fork.request("hardhat_setStorageAt", target, slot, word);
+    return;
+  }
+
+  await fork.sendAs(executor, call);
+}
+
 async function carryOut(fork: Fork): Promise<void> {
   const options = ["--parameters", PARAMETERS_FILE, "--rpc", fork.httpUrl];
   const key = writeKey("deployer", fork.accounts.deployer);
@@ -90,7 +118,13 @@ async function carryOut(fork: Fork): Promise<void> {
 
     for (const folder of written) {
       const { executor, calls } = readJsonFile(join(folder, "calls.json")).json as ProposalFile;
-      for (const { to, data } of calls) await fork.sendAs(executor, { target: to, data });
+      for (const { title, to, data } of calls)
+        await execute(fork, executor, { target: to, data }).catch((error: unknown) => {
+          throw new DevError(
+            `The proposal of deploy fails at "${title}", and ${resolve(LOG_FILE)} may say why. ${messageOf(error)}`,
+            error,
+          );
+        });
 
       rmSync(folder, { recursive: true });
     }

@@ -9,7 +9,9 @@ export const FREEZE = RUNG_NAMES.indexOf("freeze");
 
 /** Twenty minutes. The slowest rule trips after fifteen. */
 const MOST_BLOCKS = 100;
-/** Once a rule has tripped, its order gets this long before the next block: one block's time. */
+/** Without a reference price only a jump can trip a rule, and that does so within these blocks. */
+const BLIND_BLOCKS = 4;
+/** Once a rule has tripped, each order gets this long before the next block: one block's time. */
 const ORDER_MS = 12_000;
 /** An order that has not come after so many such blocks is refused, and waiting changes nothing. */
 const ORDER_BLOCKS = 2;
@@ -24,6 +26,22 @@ export async function readRung({ deployment }: System, { token }: Pick<Asset, "t
   return Number(await adapter.rungOf(input.protocol.target, token));
 }
 
+/** The block of the asset's emergency order; the newest one if something else has frozen it. */
+async function findOrderBlock(
+  { fork, deployment }: System,
+  { token }: Asset,
+  first: number,
+): Promise<number> {
+  const { guardian, guarded = [] } = deployment?.breakwater ?? {};
+  const own = guarded.filter(({ asset }) => asset.toLowerCase() === token).map(({ marketId }) => marketId);
+  const orders = await guardian?.queryFilter(guardian.getEvent("EmergencyRaised"), first);
+
+  return (
+    orders?.findLast(({ args }) => own.includes(args.marketId))?.blockNumber ??
+    Number(await fork.request("eth_blockNumber"))
+  );
+}
+
 /**
  * Writes the market's prices, and mines until all these assets are frozen or nothing more can be expected. Resolves with the
  * blocks after that price, for each asset that was frozen.
@@ -32,7 +50,7 @@ export async function awaitFreeze(
   system: System,
   clock: Clock,
   assets: readonly Asset[],
-  mostBlocks = MOST_BLOCKS,
+  isBlind: (asset: Asset) => boolean = () => false,
 ): Promise<ReadonlyMap<Asset, number>> {
   const frozen = new Map<Asset, number>();
   const listOpen = (): readonly Asset[] => assets.filter((asset) => !frozen.has(asset));
@@ -41,31 +59,29 @@ export async function awaitFreeze(
   async function noteFrozen(): Promise<void> {
     for (const asset of listOpen())
       if ((await readRung(system, asset)) >= FREEZE)
-        frozen.set(asset, Number(await system.fork.request("eth_blockNumber")) - first);
+        frozen.set(asset, (await findOrderBlock(system, asset, first)) - first);
   }
 
-  for (
-    let block = first, waits = 0;
-    block < first + mostBlocks && waits < ORDER_BLOCKS;
-    block = await clock.mine()
-  ) {
+  /** Resolves with false if an order is still due. */
+  async function awaitOrders(block: number): Promise<boolean> {
     const { alerts } = await clock.committee.awaitLooks(block);
-    const isOrderDue = (): boolean =>
-      alerts.some(
-        ({ asset, mode, isActive }) =>
-          isActive && mode === "act" && listOpen().some(({ token }) => token === asset),
-      );
+    const tripped = alerts.flatMap(({ asset, mode, isActive }) => (isActive && mode === "act" ? asset : []));
+    const begun = performance.now();
 
-    const end = performance.now() + ORDER_MS;
-    await noteFrozen();
-    while (isOrderDue() && performance.now() < end) {
-      await delay(POLL_MS);
+    for (;;) {
       await noteFrozen();
-    }
+      if (listOpen().every(({ token }) => !tripped.includes(token))) return true;
+      if (performance.now() - begun > ORDER_MS * (1 + frozen.size)) return false;
 
-    if (listOpen().length === 0) break;
-    if (isOrderDue()) waits++;
+      await delay(POLL_MS);
+    }
   }
 
-  return frozen;
+  let waits = 0;
+  for (let looks = 1; ; looks++) {
+    if (!(await awaitOrders(looks === 1 ? first : await clock.mine()))) waits++;
+
+    const isOver = listOpen().every((asset) => looks >= (isBlind(asset) ? BLIND_BLOCKS : MOST_BLOCKS));
+    if (isOver || waits === ORDER_BLOCKS) return frozen;
+  }
 }

@@ -111,8 +111,9 @@ export class ForkMarket {
   }
 
   /** The feeds show the move with their next round. */
-  move({ lever, scored }: Asset, factor: number): void {
-    for (const feed of new Set([lever, scored])) if (feed !== null) this.#multiply(feed, factor);
+  move(assets: readonly Asset[], factor: number): void {
+    for (const feed of new Set(assets.flatMap(({ lever, scored }) => [lever, scored])))
+      if (feed !== null) this.#multiply(feed, factor);
   }
 
   /** From its next round on, the pool's feed repeats this multiple of the present price. Null mends it. */

@@ -23,6 +23,8 @@ const TIMING = {
   stallMs: STALL_MS,
 };
 const JOB_STAGE_MS = 100;
+/** With less, one node falls behind on a large pool, and a day would look cheaper than it is. */
+const LEDGER_GAS = 16_000_000;
 const POLL_MS = 20;
 const STUCK_MS = 900_000;
 
@@ -88,7 +90,11 @@ async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMembe
     http: { listen: `${HOST}:${member.httpPort}` },
     // With such short turns, several nodes would send the same calls.
     hooks: isFirst && hooks ? { ...hooks, stageMs: JOB_STAGE_MS } : undefined,
-    ledger: ledger && { ...ledger, keep: isFirst, ...(isFirst && { stageMs: JOB_STAGE_MS }) },
+    ledger: ledger && {
+      ...ledger,
+      keep: isFirst,
+      ...(isFirst && { stageMs: JOB_STAGE_MS, maxGas: LEDGER_GAS }),
+    },
     tripwires: tripwires && { ...tripwires, assets: setup.references },
     pools: pools?.map((pool) => ({ ...pool, fromBlock: setup.firstBlock })),
     ...(isFirst && {

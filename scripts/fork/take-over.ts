@@ -113,7 +113,7 @@ async function replaceFeeds(fork: Fork, addresses: readonly Hex[], scored: Reado
 }
 
 /** The pool's price of each asset, after a call that is then taken back. */
-async function readPrices({ found }: ForkPool, at: PinnedReader, before: readonly Call[] = []) {
+export async function readPrices({ found }: ForkPool, at: PinnedReader, before: readonly Call[] = []) {
   const answers = await ask([[...before, ...found.assets.flatMap(({ price }) => price.calls)]], at);
 
   return new Map(found.assets.map(({ asset, price }) => [asset, price.read(answers)]));

@@ -71,7 +71,7 @@ export async function listLadders({ plan, breakwater, input }: OpenDeployment): 
   return ladders;
 }
 
-/** Calls the pause adapter as the guardian does. Rejects if the protocol refuses. */
+/** Calls the pause adapter as the guardian does, which skips a rung in force. Rejects if the protocol refuses. */
 export async function raise(
   { fork }: System,
   { plan, breakwater, input }: OpenDeployment,
@@ -79,6 +79,7 @@ export async function raise(
   rung: number,
 ) {
   const adapter = plan.at("IPauseAdapter", addressOf(breakwater.pauseAdapter));
+  if ((await adapter.rungOf(input.protocol.target, token)) >= rung) return;
 
   await fork.sendAs(
     addressOf(breakwater.guardian),

@@ -233,7 +233,7 @@ export async function passCrash(system: System): Promise<Findings> {
     notes: [
       "The hours are reconstructed from ether's prices of 11 to 13 March 2020, and scaled by each feed's own volatility. Nobody liquidates or repays meanwhile, and no peg breaks.",
     ],
-    table: { head: ["asset", "fall", "highest score", "LTV", "rungs"], rows: histories.map(toRow) },
+    table: { head: ["asset", "fall", "highest score", "LTV", "rungs"], rows: ofPrices.map(toRow) },
     courses: ofPrices.map(toCourse),
     ...(answering.length + late.length === 0 && { isNotRun: true }),
   };

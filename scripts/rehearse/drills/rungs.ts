@@ -5,7 +5,7 @@ import { healthOf } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
 import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import { listDisputed } from "../../../committee/pool/reader.ts";
-import { several } from "../../assess/words.ts";
+import { listed, several } from "../../assess/words.ts";
 import { RUNG_NAMES } from "../../deploy/policies.ts";
 import type { ForkPool } from "../../fork/loans.ts";
 import type { System } from "../../fork/system.ts";
@@ -20,6 +20,7 @@ const PAUSE = RUNG_NAMES.indexOf("pause");
 const LEAST_HEALTH = 1.001;
 /** The pool is asked about so many loans under each rung. */
 const MOST_ASKED = 100;
+const MOST_NAMED = 8;
 
 /** For each pair of an asset and a side, the first loan that has it. */
 function pickSample(loans: readonly Loan[]): readonly { readonly loan: Loan; readonly debt: number }[] {
@@ -59,6 +60,16 @@ async function pick(trials: readonly LoanTrial[], isPicked: (trial: LoanTrial) =
 
   return picked;
 }
+
+/** Assets that fared alike under a rung share a row, because a large pool has hundreds. */
+const mergeRows = (rows: readonly (readonly string[])[]): readonly (readonly string[])[] =>
+  [...Map.groupBy(rows, (row) => row.slice(1).join()).values()].map((alike) => [
+    listed(
+      alike.map(([symbol = ""]) => symbol),
+      MOST_NAMED,
+    ),
+    ...(alike[0]?.slice(1) ?? []),
+  ]);
 
 export async function raiseEveryRung(system: System): Promise<Findings> {
   const { deployment, pool, book } = system;
@@ -146,6 +157,6 @@ export async function raiseEveryRung(system: System): Promise<Findings> {
         ? [`${trials.length - repayable.length} of these could not be repaid even without a restriction.`]
         : []),
     ],
-    table: { head: ["asset", "rung", "made liquidatable", "could be repaid"], rows },
+    table: { head: ["assets", "rung", "made liquidatable", "could be repaid"], rows: mergeRows(rows) },
   };
 }

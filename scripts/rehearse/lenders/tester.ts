@@ -71,12 +71,11 @@ async function findMarket(
 export type Tester = NonNullable<Awaited<ReturnType<typeof openTester>>>;
 
 /** Dollars count at the pool's prices of the fork's block. */
-export async function openTester(system: System) {
+export async function openTester(system: System, address = system.fork.accounts.tester.address) {
   const { fork, book, deployment } = system;
   const lender = await openLender(system);
   if (lender === null || book === null) return null;
 
-  const { address } = fork.accounts.tester;
   const priced = book.assets.filter(({ price }) => price > 0n);
   const isVault = "markets" in lender;
   const hasErrorCodes = !isVault && lender.hasErrorCodes === true;

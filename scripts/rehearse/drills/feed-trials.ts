@@ -1,0 +1,127 @@
+// Makes one feed of the pool wrong at a time, lets the tripwires react, and then borrows against the overpriced asset.
+import { dataSlice, id as hashOfText } from "ethers";
+import { listed } from "../../assess/words.ts";
+import { printable, say } from "../../command-line/terminal.ts";
+import type { Clock } from "../../fork/clock.ts";
+import { awaitFreeze } from "../../fork/freeze.ts";
+import type { Asset } from "../../fork/market.ts";
+import type { System } from "../../fork/system.ts";
+import { readPrices } from "../../fork/take-over.ts";
+import { openTester } from "../lenders/tester.ts";
+import { isolate, withNodes } from "../stage.ts";
+
+export interface Fault {
+  readonly name: string;
+  /** What the asset is really worth afterwards, as a multiple of its price before. */
+  readonly worth: number;
+  /** What the feed reports, in the same unit. */
+  readonly reported: number;
+  readonly words: string;
+  /** Whether a rule can notice it without a reference price. */
+  readonly isSeenAlone: boolean;
+}
+
+export interface Trial {
+  readonly symbol: string;
+  readonly isBlind: boolean;
+  /** The pool's price as a multiple of the market's; null if the pool gives none. */
+  readonly overpricing: number | null;
+  /** After the wrong price; null if no freeze came. */
+  readonly blocks: number | null;
+  /** What the tester's collateral is really worth: 0 if it is no collateral, and null if that is unknown. */
+  readonly collateralUsd: number | null;
+  readonly borrowableUsd: number | null;
+  /** Whether nodes restored the freeze after somebody had reopened borrowing; null where assets share no switch. */
+  readonly isRestored: boolean | null;
+  /** What the freeze of a vault has left to borrow, in words. */
+  readonly exposure: string | null;
+}
+
+const readPoolPrices = async ({ fork, pool }: System): Promise<ReadonlyMap<string, number>> =>
+  pool === null ? new Map() : readPrices(pool, (await fork.reader.pin()).at);
+
+/** Each asset gets a holder of its own, so that a loan rests on that asset alone. */
+async function openHolder(system: System, asset: Asset) {
+  const address = dataSlice(hashOfText(`A holder of ${asset.token}`), 12);
+  await system.fork.fund(address);
+  const tester = await openTester(system, address);
+
+  return { asset, tester, pledgedUsd: (await tester?.pledge(asset.token)) ?? null };
+}
+
+/**
+ * @param assets They share a feed, so they go wrong together.
+ * @param clock Null where no rule can notice the fault, so that no node needs to run.
+ */
+async function tryFault(
+  system: System,
+  assets: readonly Asset[],
+  seen: ReadonlySet<string>,
+  fault: Fault,
+  clock: Clock | null,
+): Promise<readonly Trial[]> {
+  const { fork, market } = system;
+  const holders: Awaited<ReturnType<typeof openHolder>>[] = [];
+  await fork.holdHead(async () => {
+    for (const asset of assets) holders.push(await openHolder(system, asset));
+  });
+
+  const awaitBlocks = async (some: readonly Asset[]): Promise<ReadonlyMap<Asset, number>> =>
+    clock === null ? new Map() : awaitFreeze(system, clock, some, ({ token }) => !seen.has(token));
+
+  const before = await readPoolPrices(system);
+  for (const asset of assets) market.setWrong(asset, fault.reported);
+  market.move(assets, fault.worth);
+  if (clock === null) await market.passTo((await fork.now()) + 1);
+  const frozen = await awaitBlocks(assets);
+  const after = await readPoolPrices(system);
+
+  const isUndone = frozen.size > 0 && (await holders[0]?.tester?.reopenSharedBorrowing()) === true;
+  const restored = isUndone ? await awaitBlocks([...frozen.keys()]) : null;
+
+  return Promise.all(
+    holders.map(async ({ asset, tester, pledgedUsd }) => ({
+      symbol: asset.symbol,
+      isBlind: !seen.has(asset.token),
+      overpricing: (after.get(asset.token) ?? NaN) / (before.get(asset.token) ?? NaN) / fault.worth || null,
+      blocks: frozen.get(asset) ?? null,
+      collateralUsd: pledgedUsd && pledgedUsd * fault.worth,
+      borrowableUsd: pledgedUsd && ((await tester?.findBorrowable()) ?? null),
+      isRestored: frozen.has(asset) ? (restored?.has(asset) ?? null) : null,
+      exposure: frozen.has(asset) ? ((await tester?.describeExposure(asset.token)) ?? null) : null,
+    })),
+  );
+}
+
+/** The nodes' own word on which assets no rule can judge. */
+const findSeen = (system: System, name: string): Promise<ReadonlySet<string>> =>
+  isolate(system, () =>
+    withNodes(system, name, async (clock) => {
+      const { assets } = await clock.committee.awaitLooks(await clock.mine(true));
+      return new Set(assets.flatMap(({ asset, isBlind }) => (isBlind === false ? asset : [])));
+    }),
+  );
+
+export async function tryEachFeed(
+  system: System,
+  assets: readonly Asset[],
+  fault: Fault,
+): Promise<readonly Trial[]> {
+  const seen = await findSeen(system, fault.name);
+  const trials: Trial[] = [];
+
+  for (const [feed, linked] of Map.groupBy(assets, ({ lever }) => lever?.address ?? "")) {
+    say(printable(`Making the feed of ${listed(linked.map(({ symbol }) => symbol))} wrong.`));
+
+    const needsNodes = fault.isSeenAlone || linked.some(({ token }) => seen.has(token));
+    const run = (clock: Clock | null): Promise<readonly Trial[]> =>
+      tryFault(system, linked, seen, fault, clock);
+    trials.push(
+      ...(await isolate(system, () =>
+        needsNodes ? withNodes(system, `${fault.name}-${feed}`, run) : run(null),
+      )),
+    );
+  }
+
+  return trials;
+}
