@@ -11,6 +11,7 @@ const PARTS = [
   "draws",
   "endpoints",
   "fast-fall",
+  "fork",
   "governance",
   "growth",
   "hooks",

@@ -4,6 +4,7 @@ import { measureCaps } from "./caps.ts";
 import { measureDraws } from "./draws.ts";
 import { measureEndpoints } from "./endpoints.ts";
 import { measureFastFall } from "./fast-fall/measure.ts";
+import { measureFork } from "./fork.ts";
 import { measureGovernanceGas } from "./governance.ts";
 import { measureHookGas } from "./hooks.ts";
 import { measureIdleRequests } from "./idle.ts";
@@ -33,6 +34,7 @@ const partsFor = ({ markdown, book, rounds, beside, against, pairs }: Input) => 
   draws: measureDraws,
   endpoints: () => measureEndpoints(beside),
   "fast-fall": () => measureFastFall(beside),
+  fork: measureFork,
   governance: measureGovernanceGas,
   growth: () => measureGrowth(rounds),
   hooks: measureHookGas,

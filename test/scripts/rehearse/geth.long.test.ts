@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
-import { once } from "node:events";
-import { globSync, statSync } from "node:fs";
-import { join } from "node:path";
-import { createInterface } from "node:readline";
+import { globSync, statSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { expect } from "chai";
+import { Wallet, parseEther } from "ethers";
 import type { PageState } from "../../../committee/page/types.ts";
-import { freePorts } from "../../../scripts/demo/stage/members.ts";
+import { modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { DRILL_NAMES } from "../../../scripts/rehearse/types.ts";
 import { deployVenus } from "../../fixtures/adapters/deployVenus.ts";
 import { deployExistingDao } from "../../fixtures/anExistingDao.ts";
+import { SIGNERS } from "../../fixtures/aTrial.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";
 import { SECRET_KEY } from "../../fixtures/fork/aLimitedProxy.ts";
 import { aSource, deployAaveWithLoans, deployAssets, listMarketTerms } from "../../fixtures/fork/aSource.ts";
@@ -19,15 +19,13 @@ interface Draft {
   guardian: Record<string, { rungs: Record<string, object | null> }>;
 }
 
-/** Only this asset's score stops borrowing, and from this level on. */
-const stopBorrowingAt = (symbol: string, enterBps: number) => (draft: Draft) => {
-  for (const { rungs } of Object.values(draft.guardian)) rungs["borrowOff"] = null;
-  draft.guardian[symbol]!.rungs["borrowOff"] = {
-    enterBps,
-    exitBps: enterBps - 5_00,
-    dwell: 2,
-    minContributors: 3,
-  };
+/** Only these assets' scores stop borrowing, and from these levels on. */
+const stopBorrowingAt = (levels: Readonly<Record<string, number>>) => (draft: Draft) => {
+  for (const [symbol, { rungs }] of Object.entries(draft.guardian)) {
+    const enterBps = levels[symbol];
+    rungs["borrowOff"] =
+      enterBps === undefined ? null : { enterBps, exitBps: enterBps - 5_00, dwell: 2, minContributors: 3 };
+  }
 };
 
 describe("A fork of a real geth behind a limited endpoint", function () {
@@ -100,24 +98,10 @@ describe("A fork of a real geth behind a limited endpoint", function () {
   });
 
   it("runs Aave's real loans under dev, whose panel moves a price and sticks a feed", async () => {
-    const [port, pagePort] = (await freePorts(2)).map(String) as [string, string];
-    const page = `http://127.0.0.1:${pagePort}`;
-    const act = async (action: object): Promise<string> =>
-      (await fetch(`${page}/dev/action`, { method: "POST", body: JSON.stringify(action) })).text();
-
-    const dev = place.start("dev", ...onAave(), "--port", port, "--page-port", pagePort);
-    const said: string[] = [];
-    await new Promise((resolve) => {
-      dev.on("exit", resolve);
-      for (const input of [dev.stdout, dev.stderr])
-        createInterface({ input }).on("line", (line) => {
-          said.push(line);
-          if (line.startsWith("Ready")) resolve(line);
-        });
-    });
+    const { page, said, act, stop } = await place.startDev(...onAave());
 
     try {
-      expect(said.join("\n")).to.contain("Found 100 loans").and.contain("Ready").and.not.contain(SECRET_KEY);
+      expect(said).to.contain("Found 100 loans").and.not.contain(SECRET_KEY);
       expect(await act({ action: "move", symbol: "WBTC", percent: -15 })).to.contain("WBTC trades 1");
       expect(await act({ action: "stick", symbol: "LINK", percent: -30 })).to.contain("LINK is blind");
       expect(await act({ action: "stick", symbol: "WETH", percent: -30 })).to.contain(
@@ -126,8 +110,12 @@ describe("A fork of a real geth behind a limited endpoint", function () {
 
       const { tripwires } = (await (await fetch(`${page}/api/state`)).json()) as PageState;
       expect(tripwires?.alerts.map(({ name }) => name)).to.include("WETH");
+      expect(
+        globSync(".breakwater/fork-*/hardhat-cache/*", { cwd: place.folder }),
+        "Hardhat's cache is the run's own",
+      ).to.have.length(1);
     } finally {
-      if (dev.kill()) await once(dev, "exit");
+      await stop();
 
       // The nodes close their stores after that.
       await eventually(
@@ -137,9 +125,8 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     }
   });
 
-  it("passes every drill on Aave with a governor, and names the block and the parameters", async () => {
+  it("passes every drill on Aave with a governor and an unedited draft, and names the block and the parameters", async () => {
     const file = findDraft(addresses.aave);
-    place.edit(file, stopBorrowingAt("WBTC", 20_00));
 
     const { code, report, drills, passed, failures } = await place.rehearse(onAave());
 
@@ -148,6 +135,11 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     expect(report.parameters.sha256).to.equal(createHash("sha256").update(place.read(file)).digest("hex"));
     expect(place.read(".breakwater/rehearsal/report.html")).to.contain(report.block.hash).and.contain("<svg");
 
+    expect(report.verdict).to.match(/guardian\.\w+\.rungs will hardly ever act/);
+
+    const { gas, laterDayGas } = drills["calm-day"].figures as Record<"gas" | "laterDayGas", number>;
+    expect(laterDayGas, "ratings are counted").to.be.above(1.5 * gas);
+
     const [ofWeth, ofWbtc] = ["WETH", "WBTC"].map((name) =>
       drills["stuck-feed"].table?.rows.find(([symbol]) => symbol === name)?.join(": "),
     );
@@ -155,21 +147,20 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     expect(ofWbtc).to.match(/blind: \$7\d,\d00, against collateral worth \$60,000/);
   });
 
-  it("fails on a policy that can never act", async () => {
-    place.edit(findDraft(addresses.aave), stopBorrowingAt("WBTC", 95_00));
+  it("fails on a policy that can never act, and says when another's rung came", async () => {
+    place.edit(findDraft(addresses.aave), stopBorrowingAt({ WBTC: 95_00, WETH: 40_00 }));
 
-    const { code, failures } = await place.rehearse(onAave(), "crash");
+    const { code, drills, failures } = await place.rehearse(onAave(), "crash");
 
-    expect(code).to.equal(1);
+    expect([code, failures.length]).to.deep.equal([1, 1]);
+    expect(drills.crash.table?.rows[0]?.join()).to.match(/^WETH,.*borrowing off in hour \d+/);
     expect(failures.join()).to.match(
-      /The guardian never restricted WBTC\. Its score reached [\d.]+ %, and "borrowing off" begins at 95\.0 %/,
+      /The guardian did not restrict WBTC, even in three such falls in a row\. Its score reached [\d.]+ %, and "borrowing off" begins at 95\.0 %/,
     );
   });
 
   it("passes on Venus, where the nodes restore a freeze that a shared switch has undone", async () => {
     const options = [...fork, "--pool", addresses.venus, "--second", `WETH=${assets.secondFeed}`];
-    await place.rehearse(options, "roles");
-    place.edit(findDraft(addresses.venus), stopBorrowingAt("WBTC", 20_00));
 
     const { code, drills, passed, failures } = await place.rehearse(options);
 
@@ -189,5 +180,45 @@ describe("A fork of a real geth behind a limited endpoint", function () {
 
     expect([whole.code, whole.passed]).to.deep.equal([0, ["proposals", "gate"]]);
     expect([idle.code, idle.report.outcome]).to.deep.equal([1, "not run"]);
+  });
+
+  // It changes the source, so it comes last.
+  it("leaves files that deploy takes for the real network, once the members are filled in", async () => {
+    const { ethers } = source.connection;
+    const deployer = Wallet.createRandom();
+    await (
+      await ethers.provider.getSigner()
+    ).sendTransaction({ to: deployer.address, value: parseEther("100") });
+    await (
+      await ethers.getContractAt("DemoToken", assets.tokens["USDC"]!)
+    ).mint(deployer.address, assets.toUnits("USDC", 1e7));
+    writeFileSync(join(place.folder, "deployer.key"), deployer.privateKey);
+
+    const files = globSync("*.json", { cwd: place.folder });
+    expect(files).to.have.length(3);
+
+    for (const file of files) {
+      place.edit(file, ({ committee }: { committee: { members: object[] } }) => {
+        committee.members = SIGNERS.map((signer, seat) => ({
+          signer,
+          ...(file.startsWith("pool") && { model: modelNames()[seat] }),
+        }));
+      });
+
+      const { code, stderr } = await place.run(
+        "deploy",
+        "--parameters",
+        file,
+        "--rpc",
+        source.url,
+        "--key",
+        "file://deployer.key",
+        "--send",
+      );
+      expect(code, stderr).to.equal(0);
+      expect(
+        globSync(`deployments/${basename(file, ".json")}/*proposal/calls.json`, { cwd: place.folder }),
+      ).to.not.deep.equal([]);
+    }
   });
 });

@@ -103,10 +103,7 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
     expect(failures).to.deep.equal([]);
     expect(passed).to.deep.equal(DRILLS);
     expect(readBorrowable(drills["tripled-price"])).to.deep.equal({ wstETH: 0, LINK: 0 });
-    expect(drills.rungs.table?.rows).to.have.deep.members([
-      ["wstETH", "freeze", "0", "2 of 2"],
-      ["LINK", "freeze", "0", "2 of 2"],
-    ]);
+    expect(drills.rungs.table?.rows.join()).to.match(/^(wstETH and LINK|LINK and wstETH),freeze,0,2 of 2$/);
     expect(drills.values.figures).to.deep.equal({
       changed: ["the cap of wstETH", "the cap of LINK", "the supply queue"],
     });

@@ -1,0 +1,44 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import { aUniswapFactory } from "../../committee/jobs/tripwires/aUniswapPool.ts";
+import { deployCore } from "../../fixtures/deployCore.ts";
+import { rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
+
+describe("A rehearsal on an Aave with the reserves and price adapters of Ethereum Core", function () {
+  this.timeout(1_800_000);
+
+  it("passes with linked assets, a capped stablecoin, an exchange as reference, and reserves that were frozen before", async () => {
+    const connection = await network.create();
+    const { aave, pool, tokens, feeds } = await deployCore(connection, { loans: 4, idleUsd: 500_000 });
+
+    const price = Number(await aave.oracle.getAssetPrice(tokens["WETH"]!)) / 1e8;
+    const uniswap = await aUniswapFactory(connection);
+    const exchange = await uniswap.open(tokens["WETH"]!, tokens["USDC"]!, price);
+    await exchange.add(0.5 * price, 1.5 * price, 9e6);
+    await uniswap.stand();
+
+    // The feeds have been silent meanwhile, and a draft reads them up to the last full hour.
+    for (const address of Object.values(feeds)) {
+      const feed = await connection.ethers.getContractAt("ReplayFeed", address);
+      await feed.push([await feed.latestAnswer()], [(await connection.networkHelpers.time.latest()) - 3_600]);
+    }
+
+    const options = ["--pool", pool, "--second", `WETH=${exchange.address}`];
+    const { report, drills, passed, failures } = await rehearseOn(connection.provider, options, [
+      "tripled-price",
+      "stuck-feed",
+      "values",
+    ]);
+    const findRow = (name: string): string | undefined =>
+      drills["stuck-feed"].table?.rows.find(([symbol]) => symbol === name)?.join(": ");
+
+    expect(failures).to.deep.equal([]);
+    expect(passed).to.deep.equal(["tripled-price", "stuck-feed", "values"]);
+    expect(findRow("WETH")).to.match(/after \d+ blocks?: \$0, against/);
+    expect(findRow("wstETH")).to.contain("against collateral worth $60,000");
+    expect(drills["tripled-price"].table?.rows.join("\n")).to.match(
+      /^sUSDe,never, but the pool's oracle limited the error/m,
+    );
+    expect(report.gaps.join()).to.contain("GHO cannot be moved");
+  });
+});
