@@ -3,11 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
+import type { PageState } from "../../../../committee/page/types.ts";
 import { freePorts } from "../../../../scripts/demo/stage/members.ts";
-import { AS_IN_A_TERMINAL, INSTALL, installExample } from "../../../../scripts/tools/pack/example.ts";
+import { INSTALL, installExample } from "../../../../scripts/tools/pack/example.ts";
 import { main as pack } from "../../../../scripts/tools/pack/main.ts";
 import type { Project } from "../../../../scripts/tools/pack/project.ts";
 import { read } from "../../../../scripts/tools/pack/sources.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 
 const STRICT = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
 
@@ -122,42 +124,60 @@ await oracle.roundLenght();`;
       for (const stop of stops) stop();
     });
 
-    it("is rehearsed on a fork by the manual's line, and needs a reader for the drills on loans", () => {
-      const [line = ""] = /^npx breakwater rehearse .*$/m.exec(read("docs/your-own-market.md")) ?? [];
-      const said = project.run(
-        "Rehearse",
-        "bash",
-        "-c",
-        `${line.replace(":8545", `:${ports[0]!}`)} 2>&1; echo exit $?`,
-      );
+    /** The first block of commands under this heading of the manual, for the port of this test's chain. */
+    function readCommands(heading: string): string {
+      const [, section = ""] = read("docs/your-own-market.md").split(`### ${heading}`);
+      const [, lines = ""] = /```bash\n([^]*?)\n```/.exec(section) ?? [];
 
-      expect(said).to.contain("## A calm day: passed").and.contain("## Taking back the roles: passed");
+      return lines
+        .replace("breakwater check", "$& --rpc http://127.0.0.1:8545")
+        .replaceAll(":8545", `:${ports[0]!}`);
+    }
+
+    const rehearse = (options = ""): string =>
+      project.run("Rehearse", "bash", "-c", `${readCommands("Rehearse it")} ${options} 2>&1; echo exit $?`);
+
+    it("passes the rehearsal by the manual's line, and needs a reader for the drills on loans", () => {
+      const said = rehearse();
+
+      expect(said, said).to.contain("3 drills passed, and none failed.").and.contain("exit 0");
       expect(said).to.match(/## Every rung: not run\s+Breakwater has no reader/);
       expect(said).to.match(/PEARL .* fell in hour \d+, from 80\.0 %/);
     });
 
-    it("ends with its own nodes lowering its LTV, by the manual's lines", () => {
-      const [, lines = ""] =
-        /### Let real nodes[^]*?```bash\n([^]*?)```/.exec(read("docs/your-own-market.md")) ?? [];
-      const script = lines
-        .replace("breakwater check", "$& --rpc http://127.0.0.1:8545")
-        .replaceAll(":8545", `:${ports[0]!}`)
-        .replaceAll(":7300", `:${ports[1]!}`);
-      const said = project.run(
-        "Follow the manual",
-        "timeout",
-        "600",
-        "bash",
-        "-ec",
-        `${AS_IN_A_TERMINAL}\n${script}`,
-      );
+    it("fails it with a lender that never takes a role back", () => {
+      const lender = "contracts/SimpleLender.sol";
+      const original = project.read(lender);
+      project.write({ [lender]: original.replace("] = allowed;", "] = allowed || true;") });
+      const said = rehearse("--drill roles");
+      project.write({ [lender]: original });
+
+      expect(said).to.contain("The adapters can still tighten PEARL").and.contain("exit 1");
+    });
+
+    it("has real nodes lower its LTV on a live fork, by the manual's line", async () => {
+      const [port, pagePort] = (await freePorts(2)).map(String) as [string, string];
+      const page = `http://127.0.0.1:${pagePort}`;
+      const line = readCommands("Let real nodes")
+        .replace(" 8546", ` ${port}`)
+        .replace(" 7301", ` ${pagePort}`);
+      stops.push(project.start("bash", "-c", line));
+      while (!(await fetch(page).then(Boolean, () => false))) await delay(500);
+
+      const body = JSON.stringify({ action: "move", symbol: "PEARL", percent: -30 });
+      await fetch(`${page}/dev/action`, { method: "POST", body });
+
+      // A calm hour reaches only the first bands.
+      await eventually("the page shows a lower LTV", async () => {
+        const { markets } = (await (await fetch(`${page}/api/state`)).json()) as PageState;
+        return markets.some(({ ltv }) => ltv !== null && ltv.nowBps < 79_00);
+      });
+    });
+
+    it("is deployed on the chain itself, by the manual's lines", () => {
+      const said = project.run("Follow the manual", "bash", "-ec", readCommands("Deploy on the chain"));
 
       expect(said).to.contain("Everything is live as it was reviewed.");
-      // From the last band to the first: the scores depend on the weekday, and on whether a node was late.
-      expect(Number(/PEARL's LTV is ([\d.]+) %/.exec(said)?.[1])).to.be.within(75.8, 79.6);
-      expect(project.read("node1.log"))
-        .to.contain("before the oracle was deployed")
-        .and.not.to.contain('"level":50');
     });
 
     it("submits its sources to an explorer, which refuses a changed one", () => {

@@ -76,7 +76,7 @@ describe("A DAO that follows the tutorial for existing governors", function () {
         .replaceAll(/:732([12])/g, (_, i: string) => `:${ports[Number(i)]}`),
     );
 
-    gateBlocks = blocks.slice(3, 6);
+    gateBlocks = blocks.slice(4, 7);
 
     terminal = openTerminal(project);
     const governor = await dao.governor.getAddress();
@@ -99,6 +99,10 @@ describe("A DAO that follows the tutorial for existing governors", function () {
       const answer = await fetch(`http://127.0.0.1:${pagePort}/api/state`).catch(() => null);
       return answer !== null && (await answer.text()).includes("Transfer 7 VOTE");
     });
+  });
+
+  it("rehearses the gate on a fork", async () => {
+    expect(await typeNext(1)).to.contain("2 drills passed, and none failed.");
   });
 
   it("deploys the gate without a pool, and starts four nodes that wait for the vote", async () => {
@@ -157,7 +161,7 @@ describe("A DAO that follows the tutorial for existing governors", function () {
     // A proposal that the watch first sees with its class fixed gets one alert for both.
     await listener.hear("proposal.appeared", drain.id);
     await dao.untilVote(backed);
-    await typeNext(1);
+    await connection.networkHelpers.time.increase(3_600);
     expect(blocks, "every block of the tutorial has run").to.deep.equal([]);
     expect((await listener.hear("proposal.quorum", drain.id)).text).to.contain(
       "It needs 80,000 votes instead of 40,000, because the gate fixed its class as Strict.",
