@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
-import { generateKeyPairSync } from "node:crypto";
+import { generateKeyPairSync, randomInt } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { createServer } from "node:net";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Server } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Wallet } from "ethers";
@@ -103,10 +103,24 @@ export async function makeMembers(runFolder: string, models: readonly DemoModel[
   });
 }
 
+/** Below those that the system gives to outgoing connections, one of which could take a port before its node listens. */
+const PORT_RANGE = [10_240, 32_768] as const;
+
+async function holdFreePort(): Promise<Server> {
+  const server = createServer().listen(randomInt(...PORT_RANGE), "127.0.0.1");
+
+  try {
+    await once(server, "listening");
+    return server;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
+    return holdFreePort();
+  }
+}
+
 /** Ports that are free now, all different: held together before any is let go. */
 export async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
-  await Promise.all(servers.map((server) => once(server, "listening")));
+  const servers = await Promise.all(Array.from({ length: count }, holdFreePort));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
   return ports;
