@@ -77,7 +77,18 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
 
   const { listNotices } = gate;
   const recorded = isLive ? record : undefined;
-  return { reviewed, chain, folder, record: recorded, plan, registry, committee, canceller, listNotices };
+  return {
+    reviewed,
+    chain,
+    folder,
+    record: recorded,
+    plan,
+    registry,
+    committee,
+    canceller,
+    listNotices,
+    rounds: oracle,
+  };
 }
 
 /** The recorded contracts that are on the chain. They stay whatever the file says now, since a proposal may name them. */

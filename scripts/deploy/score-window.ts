@@ -25,6 +25,8 @@ export function findDefaultWindow(
   return Number((created["newSettings"] as Result)["scoreWindow"]);
 }
 
+export const PACE_UNCHECKED = "That was not checked, since a test chain has no steady pace.";
+
 /**
  * Refuses a window that the canceller would cut, or in which the committee may not report in time. Resolves with a notice
  * where that cannot be told.
@@ -46,9 +48,7 @@ export async function checkScoreWindow(
 
   const twoRounds = `two reporting rounds (${2 * roundLength} seconds)`;
   if (unit === "blocks" && (await isLocal(chain)))
-    return [
-      `${subject} must last ${twoRounds}. That was not checked, since a test chain has no steady pace.`,
-    ];
+    return [`${subject} must last ${twoRounds}. ${PACE_UNCHECKED}`];
 
   const shortest = Math.ceil((2 * roundLength) / (unit === "seconds" ? 1 : await measureBlockTime(chain)));
   if (window >= shortest) return [];

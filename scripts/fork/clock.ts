@@ -50,7 +50,14 @@ export async function startNodes(system: System) {
       ((await (await fetch(`${committee.pageUrl}/api/state`)).json()) as PageState).votes,
 
     /** To the next full hour, which is calm unless `change` says otherwise. */
-    passHour: async (change?: HourlyChange): Promise<void> => passTo(await findStep(HOUR_S), change),
+    async passHour(change?: HourlyChange): Promise<void> {
+      const end = await findStep(HOUR_S);
+      const step = marketRound ?? HOUR_S;
+
+      // A policy counts rounds in a row, so none is skipped.
+      for (let time = await findStep(step); time < end; time = await findStep(step)) await passTo(time);
+      await passTo(end, change);
+    },
 
     /** To the second half of the round, in which the nodes record history and rate forecasts, unless that is in a later hour. */
     async keepLedger(): Promise<void> {

@@ -122,7 +122,7 @@ export class ForkControls {
       return `${stuck} ${asset.symbol} is blind, because no reference price is watched, so no tripwire notices.`;
     }
 
-    const blocks = (await awaitFreeze(this.#system, this.#clock, [asset])).get(asset);
+    const blocks = (await awaitFreeze(this.#system, this.#clock, [asset])).frozen.get(asset);
     return `${stuck} ${blocks === undefined ? "The market is not frozen so far." : "The market is frozen."}`;
   }
 

@@ -5,7 +5,11 @@ import { parseUnits } from "ethers";
 import { Abi } from "../../committee/lib/calls.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { messageOf } from "../../committee/lib/errors.ts";
+import { serveRpc } from "../demo/stage/rpc.ts";
+import { readGateParameters } from "../deploy/gate-parameters.ts";
+import { openGate } from "../deploy/gate.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
+import { openDeployment } from "../deploy/open.ts";
 import type { Step } from "../deploy/plan.ts";
 import { writeJson } from "../deploy/record.ts";
 import { writeKey } from "../dev/deployment.ts";
@@ -16,6 +20,7 @@ import { createMembers } from "./nodes.ts";
 import type { ForkMember } from "./nodes.ts";
 import { fitToFork, listModels } from "./parameters.ts";
 import type { Parameters } from "./parameters.ts";
+import { toRpcSource } from "./views.ts";
 
 // All paths are relative to the run's folder, which is the working directory.
 
@@ -51,9 +56,12 @@ interface ProposalFile {
 
 export async function deployParameters(fork: Fork, parameters: Parameters, home: string): Promise<Deployed> {
   const members = await createMembers(fork, listModels(parameters, home));
-  writeJson(PARAMETERS_FILE, fitToFork(parameters, fork.chainId, members));
 
   try {
+    const ofSource =
+      parameters.json["canceller"] === undefined ? {} : await planOnSource(fork, parameters, members);
+    writeJson(PARAMETERS_FILE, { ...fitToFork(parameters, fork.chainId, members), ...ofSource });
+
     if (!parameters.isGateAlone) await giveBonds(fork, members.length);
     await carryOut(fork);
   } catch (error) {
@@ -66,6 +74,30 @@ export async function deployParameters(fork: Fork, parameters: Parameters, home:
     recordFile: join(FOLDER, "deployment.json"),
     members,
   };
+}
+
+/**
+ * The fork has its own clock and pace, so only the source can tell whether the gate fits. Rejects as `deploy` would there.
+ * Resolves with the keys whose defaults depend on that pace.
+ */
+async function planOnSource(
+  { source, accounts }: Fork,
+  parameters: Parameters,
+  members: Awaited<ReturnType<typeof createMembers>>,
+): Promise<object> {
+  const server = await serveRpc(toRpcSource(source.request.bind(source)), 0);
+  const url = `http://127.0.0.1:${server.port}`;
+  writeJson(PARAMETERS_FILE, fitToFork(parameters, source.chainId, members));
+
+  try {
+    if (parameters.isGateAlone)
+      return { oracle: (await openGate(readGateParameters(PARAMETERS_FILE), url)).rounds };
+
+    await openDeployment(PARAMETERS_FILE, url, accounts.deployer.address);
+    return {};
+  } finally {
+    await server.close();
+  }
 }
 
 async function giveBonds(fork: Fork, members: number): Promise<void> {

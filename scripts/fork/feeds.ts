@@ -50,7 +50,7 @@ export interface FeedCopy {
 
 /**
  * Null for a contract that gives no round.
- * @param withHistory Whether a model reads it. Of any other feed, the newest round is enough.
+ * @param withHistory Without it, only the newest round is read.
  */
 export async function copyFeed(
   feed: Hex,

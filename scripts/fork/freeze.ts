@@ -42,17 +42,22 @@ async function findOrderBlock(
   );
 }
 
-/**
- * Writes the market's prices, and mines until all these assets are frozen or nothing more can be expected. Resolves with the
- * blocks after that price, for each asset that was frozen.
- */
+export interface Reaction {
+  /** For each frozen asset, the blocks after the wrong price. */
+  readonly frozen: ReadonlyMap<Asset, number>;
+  /** For each asset on which a rule has tripped, what the first node last said of its order. */
+  readonly tripped: ReadonlyMap<Asset, string>;
+}
+
+/** Writes the market's prices, and mines until all these assets are frozen or nothing more can be expected. */
 export async function awaitFreeze(
   system: System,
   clock: Clock,
   assets: readonly Asset[],
   isBlind: (asset: Asset) => boolean = () => false,
-): Promise<ReadonlyMap<Asset, number>> {
+): Promise<Reaction> {
   const frozen = new Map<Asset, number>();
+  const tripped = new Map<Asset, string>();
   const listOpen = (): readonly Asset[] => assets.filter((asset) => !frozen.has(asset));
   const first = await clock.mine(true);
 
@@ -62,15 +67,23 @@ export async function awaitFreeze(
         frozen.set(asset, (await findOrderBlock(system, asset, first)) - first);
   }
 
+  async function noteTrips(block: number): Promise<void> {
+    const { alerts } = await clock.committee.awaitLooks(block);
+
+    for (const asset of listOpen()) {
+      const alert = alerts.find((one) => one.asset === asset.token && one.isActive && one.mode === "act");
+      if (alert !== undefined) tripped.set(asset, alert.outcome);
+    }
+  }
+
   /** Resolves with false if an order is still due. */
   async function awaitOrders(block: number): Promise<boolean> {
-    const { alerts } = await clock.committee.awaitLooks(block);
-    const tripped = alerts.flatMap(({ asset, mode, isActive }) => (isActive && mode === "act" ? asset : []));
+    await noteTrips(block);
     const begun = performance.now();
 
     for (;;) {
       await noteFrozen();
-      if (listOpen().every(({ token }) => !tripped.includes(token))) return true;
+      if (listOpen().every((asset) => !tripped.has(asset))) return true;
       if (performance.now() - begun > ORDER_MS * (1 + frozen.size)) return false;
 
       await delay(POLL_MS);
@@ -82,6 +95,6 @@ export async function awaitFreeze(
     if (!(await awaitOrders(looks === 1 ? first : await clock.mine()))) waits++;
 
     const isOver = listOpen().every((asset) => looks >= (isBlind(asset) ? BLIND_BLOCKS : MOST_BLOCKS));
-    if (isOver || waits === ORDER_BLOCKS) return frozen;
+    if (isOver || waits === ORDER_BLOCKS) return { frozen, tripped };
   }
 }

@@ -6,6 +6,7 @@ import { getAddress } from "ethers";
 import { z } from "zod";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { modelNames } from "../../committee/scoring/inference/manifest.ts";
+import { several } from "../assess/words.ts";
 import { say } from "../command-line/terminal.ts";
 import { serveRpc } from "../demo/stage/rpc.ts";
 import { SHORT_CHAIN_BLOCKS } from "../deploy/gate.ts";
@@ -144,6 +145,20 @@ export function listModels({ json }: Parameters, home: string): readonly string[
 
     return /[\\/]/.test(model) ? resolve(home, model) : model;
   });
+}
+
+/** Says what the fork has replaced in a file that lists members. */
+export function describeStandIns({ json }: Parameters): readonly string[] {
+  const { members } = json.committee;
+  const unnamed = members.filter(({ model }) => model !== undefined && typeof model !== "string").length;
+  const ofModels =
+    unnamed === 0
+      ? ""
+      : ` The file has only the hash of ${several(unnamed, "model")}, so Breakwater's own models ran instead.`;
+
+  return members.length === 0
+    ? []
+    : [`The fork seats its own nodes, so the signers in committee.members were not checked.${ofModels}`];
 }
 
 /** The same parameters for the fork's chain and its members. */

@@ -12,6 +12,7 @@ import { openGate } from "../deploy/gate.ts";
 import { openDeployment } from "../deploy/open.ts";
 import type { OpenDeployment } from "../deploy/open.ts";
 import { writeJson } from "../deploy/record.ts";
+import { PACE_UNCHECKED } from "../deploy/score-window.ts";
 import { DevError } from "../dev/ports.ts";
 import { startFork } from "./chain.ts";
 import type { Fork } from "./chain.ts";
@@ -24,7 +25,7 @@ import type { ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
 import type { CommitteeSetup } from "./nodes.ts";
 import type { ForkOptions } from "./options.ts";
-import { findParameters } from "./parameters.ts";
+import { describeStandIns, findParameters } from "./parameters.ts";
 import { deployByScript } from "./script.ts";
 import { Source } from "./source.ts";
 import { takeOverFeeds } from "./take-over.ts";
@@ -115,7 +116,12 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
     /** The assets that cannot be moved or scored, a sentence each. */
     gaps: describeGaps(deployed, deployment, market),
     /** What is doubtful about the loans, and what `check` warns of. */
-    warnings: [...(book?.doubts ?? []), ...notices],
+    warnings: [
+      ...(book?.doubts ?? []),
+      // The source's pace has been checked.
+      ...notices.filter((notice) => !notice.endsWith(PACE_UNCHECKED)),
+      ...(parameters === null ? [] : describeStandIns(parameters)),
+    ],
   };
 }
 
@@ -204,7 +210,10 @@ function describeGaps(
   const guarded = new Set(deployment?.breakwater.guarded.map(({ asset }) => lowerHex(asset)));
 
   return assets.flatMap(({ symbol, token, lever, scored }) => {
-    const note = parameters.json.notes?.[symbol]?.replace(/^(?:left out|guarded)\. /, "");
+    // A draft's note is outdated once the asset's role has been edited.
+    const note = (guarded.has(token) ? /^guarded\. (.*)/ : /^left out\. (.*)/).exec(
+      parameters.json.notes?.[symbol] ?? "",
+    )?.[1];
     const unscored = guarded.has(token) ? "has no score of its price" : "has no policy";
 
     return [

@@ -91,7 +91,7 @@ function findPanel(
 }
 
 /** Reads each feed from the source, in batches, unless only the fork has it. */
-async function replaceFeeds(fork: Fork, addresses: readonly Hex[], scored: ReadonlySet<Hex>, now: number) {
+async function replaceFeeds(fork: Fork, addresses: readonly Hex[], moving: ReadonlySet<Hex>, now: number) {
   const server = await serveRpc(toRpcSource(fork.source.request.bind(fork.source)), 0);
   const { at: ofSource } = await (await openChain(`http://127.0.0.1:${server.port}`, undefined)).pin();
   const { at: ofFork } = await fork.reader.pin();
@@ -100,7 +100,7 @@ async function replaceFeeds(fork: Fork, addresses: readonly Hex[], scored: Reado
 
   for (const [place, address] of addresses.entries()) {
     const isOfSource = (await fork.source.request("eth_getCode", [address])) !== "0x";
-    const copy = await copyFeed(address, scored.has(address), now, isOfSource ? ofSource : ofFork);
+    const copy = await copyFeed(address, moving.has(address), now, isOfSource ? ofSource : ofFork);
     tell(addresses.length - place, "Reading the feeds' history");
     if (copy === null) continue;
 
@@ -168,10 +168,17 @@ function watchReferences(fork: Fork, pool: ForkPool, candidates: readonly Candid
   return watchPool(pool.entry, Object.fromEntries(sources), fork.reader);
 }
 
+/** The fork gives every feed new rounds, so a reference that does not count on the real chain must stay out. */
+function isWorking(watcher: Watcher, token: Hex, source: Hex): boolean {
+  const flaw = watcher.judgementOf(token)?.flaws.get(lowerHex(source));
+
+  return !watcher.isBlind(token) && (flaw === null || flaw === "shallow");
+}
+
 /** The fork cannot move an exchange. A feed stands in for an asset's exchanges, if they judge its price on the real chain. */
 async function placeStandIn(fork: Fork, { token, exchanges }: Candidate, watcher: Watcher, now: number) {
   const reading = watcher.seriesOf(token, "price-gap").at(-1);
-  if (exchanges.length === 0 || reading === undefined || watcher.isBlind(token)) return null;
+  if (reading === undefined || !exchanges.some((one) => isWorking(watcher, token, one))) return null;
 
   const address = lowerHex(dataSlice(hashOfText(`The exchanges of ${token}`), 12));
   const start = Math.round(marketOf(reading, watcher.plan.limitsOf(token)) * 10 ** FEED_DECIMALS);
@@ -202,7 +209,12 @@ export async function takeOverFeeds(
   const pricesBefore = pool && (await readPrices(pool, (await fork.reader.pin()).at));
   const now = await fork.now();
   const addresses = [...new Set([...primary, ...candidates.flatMap(({ secondFeeds }) => secondFeeds)])];
-  const feeds = await replaceFeeds(fork, addresses, scored, fork.source.block.time);
+
+  // A feed moves by its own history, and the pool may read another one than the models.
+  const inDollars =
+    pool?.known.flatMap(({ oracle }) => oracle.legs).filter(({ quote }) => quote === "USD") ?? [];
+  const moving = new Set([...scored, ...inDollars.map(({ feed }) => feed)]);
+  const feeds = await replaceFeeds(fork, addresses, moving, fork.source.block.time);
 
   await fork.mineAt((await fork.now()) + 1);
   if (pool && pricesBefore)
@@ -223,7 +235,9 @@ export async function takeOverFeeds(
 
     const standIn = watcher && (await placeStandIn(fork, candidate, watcher, now));
     const references = [
-      ...candidate.secondFeeds.flatMap((address) => feeds.get(address) ?? []),
+      ...candidate.secondFeeds
+        .filter((address) => watcher === null || isWorking(watcher, candidate.token, address))
+        .flatMap((address) => feeds.get(address) ?? []),
       ...(standIn ? [standIn] : []),
     ];
     for (const feed of references)

@@ -115,7 +115,7 @@ function describeCalm(histories: readonly History[]): string {
 function describeCosts({ gas, laterDayGas }: Costs, baseFee: bigint): string {
   const first = `This first day cost ${count(gas)} gas`;
   if (laterDayGas === null)
-    return `${first}, with at most one round an hour. A later day is measured only for hourly rounds and a horizon of up to a day, and it may cost much more.`;
+    return `${first}. A later day is measured only for hourly rounds and a horizon of up to a day, and it may cost much more.`;
 
   const round = (amount: string): string =>
     Number(amount).toLocaleString("en-US", { maximumSignificantDigits: 2 });

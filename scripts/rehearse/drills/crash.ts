@@ -17,7 +17,6 @@ import {
   describeLtv,
   describePeak,
   describeUnscored,
-  findNewRung,
   findPeak,
   findTightening,
   toCourse,
@@ -42,15 +41,33 @@ function listCrashHours({ market }: System): readonly HourlyChange[] {
   );
 }
 
-/** For each rung that a score can bring: the hour in which it came, or -1. It is 0 for one that was in force before. */
+/**
+ * The hour in which a market's own score brought a rung: -1 if it never did, and 0 if the rung was in force before. The switch
+ * alone proves nothing, because another asset or an order may have set it.
+ */
+export function findRungHour(hours: History["hours"], rung: number, enterBps: number, dwell: number): number {
+  if ((hours[0]?.rung ?? 0) >= rung) return 0;
+
+  let since = Infinity;
+  let isDue = false;
+
+  return hours.findIndex((hour) => {
+    since = (hour.scoreBps ?? 0) >= enterBps ? Math.min(since, hour.round) : Infinity;
+    isDue ||= hour.round - since + 1 >= dwell;
+
+    return isDue && hour.rung >= rung;
+  });
+}
+
+/** Those that a score can bring. */
 const listRungs = ({ market, hours }: History) =>
-  (market.guardian?.rungs ?? []).flatMap(({ enter }, place) =>
+  (market.guardian?.rungs ?? []).flatMap(({ enter, dwell }, place) =>
     Number(enter) === 0
       ? []
       : {
           name: RUNG_WORDS[place + 1] ?? "",
           enterBps: Number(enter),
-          hour: hours.findIndex(({ rung }) => rung > place),
+          hour: findRungHour(hours, place + 1, Number(enter), Number(dwell)),
         },
   );
 
@@ -171,12 +188,21 @@ async function listFalseAlarms(
     if (orders.some(({ args }) => args.marketId === market.marketId))
       return `A tripwire froze ${market.symbol}, although its price was right.`;
 
-    // Another asset's rung may have stopped its borrowing too, so only its own score counts.
-    const isReached = listRungs(history).some(({ enterBps }) => (findPeak(history) ?? 0) >= enterBps);
-    return !isAboutPrice(market) && isReached && findNewRung(history) > 0
+    return !isAboutPrice(market) && listRungs(history).some(({ hour }) => hour > 0)
       ? `The score of ${market.symbol} restricted it, although its peg and its liquidity held.`
       : [];
   });
+}
+
+function describeStillPrices({ market }: System, histories: readonly History[]): readonly string[] {
+  const still = market.assets
+    .filter(({ symbol }) => histories.some((one) => one.market.symbol === symbol))
+    .filter(({ drivers }) => drivers.every((feed) => measureVolatility(feed) === 0))
+    .map(({ symbol }) => symbol);
+
+  return still.length === 0
+    ? []
+    : [`Only the models saw the fall of ${listed(still)}: the pool's own price did not move.`];
 }
 
 function toRow(history: History): readonly string[] {
@@ -229,9 +255,10 @@ export async function passCrash(system: System): Promise<Findings> {
           `${words} in the crash, but only when the fall was repeated, so ${key} will hardly ever act. ${distance}.`,
       ),
       ...listUnjudged(deployment),
+      ...describeStillPrices(system, ofPrices),
     ],
     notes: [
-      "The hours are reconstructed from ether's prices of 11 to 13 March 2020, and scaled by each feed's own volatility. Nobody liquidates or repays meanwhile, and no peg breaks.",
+      "The hours are reconstructed from ether's prices of 11 to 13 March 2020, and scaled by each feed's own volatility. Nobody liquidates or repays meanwhile, and no peg breaks. Reference prices move in the same block as the pool's feeds, so a false alarm by a lagging feed cannot show here.",
     ],
     table: { head: ["asset", "fall", "highest score", "LTV", "rungs"], rows: ofPrices.map(toRow) },
     courses: ofPrices.map(toCourse),

@@ -4,6 +4,7 @@ import { listed } from "../../assess/words.ts";
 import { printable, say } from "../../command-line/terminal.ts";
 import type { Clock } from "../../fork/clock.ts";
 import { awaitFreeze } from "../../fork/freeze.ts";
+import type { Reaction } from "../../fork/freeze.ts";
 import type { Asset } from "../../fork/market.ts";
 import type { System } from "../../fork/system.ts";
 import { readPrices } from "../../fork/take-over.ts";
@@ -28,6 +29,8 @@ export interface Trial {
   readonly overpricing: number | null;
   /** After the wrong price; null if no freeze came. */
   readonly blocks: number | null;
+  /** A node's words where a rule tripped and no freeze came; otherwise null. */
+  readonly refusal: string | null;
   /** What the tester's collateral is really worth: 0 if it is no collateral, and null if that is unknown. */
   readonly collateralUsd: number | null;
   readonly borrowableUsd: number | null;
@@ -66,14 +69,16 @@ async function tryFault(
     for (const asset of assets) holders.push(await openHolder(system, asset));
   });
 
-  const awaitBlocks = async (some: readonly Asset[]): Promise<ReadonlyMap<Asset, number>> =>
-    clock === null ? new Map() : awaitFreeze(system, clock, some, ({ token }) => !seen.has(token));
+  const awaitBlocks = async (some: readonly Asset[]): Promise<Reaction> =>
+    clock === null
+      ? { frozen: new Map(), tripped: new Map() }
+      : awaitFreeze(system, clock, some, ({ token }) => !seen.has(token));
 
   const before = await readPoolPrices(system);
   for (const asset of assets) market.setWrong(asset, fault.reported);
   market.move(assets, fault.worth);
   if (clock === null) await market.passTo((await fork.now()) + 1);
-  const frozen = await awaitBlocks(assets);
+  const { frozen, tripped } = await awaitBlocks(assets);
   const after = await readPoolPrices(system);
 
   const isUndone = frozen.size > 0 && (await holders[0]?.tester?.reopenSharedBorrowing()) === true;
@@ -85,9 +90,10 @@ async function tryFault(
       isBlind: !seen.has(asset.token),
       overpricing: (after.get(asset.token) ?? NaN) / (before.get(asset.token) ?? NaN) / fault.worth || null,
       blocks: frozen.get(asset) ?? null,
+      refusal: frozen.has(asset) ? null : (tripped.get(asset) ?? null),
       collateralUsd: pledgedUsd && pledgedUsd * fault.worth,
       borrowableUsd: pledgedUsd && ((await tester?.findBorrowable()) ?? null),
-      isRestored: frozen.has(asset) ? (restored?.has(asset) ?? null) : null,
+      isRestored: frozen.has(asset) ? (restored?.frozen.has(asset) ?? null) : null,
       exposure: frozen.has(asset) ? ((await tester?.describeExposure(asset.token)) ?? null) : null,
     })),
   );

@@ -12,6 +12,7 @@ import type { Course } from "../types.ts";
 export type GuardedMarket = OpenDeployment["breakwater"]["guarded"][number];
 
 interface Hour {
+  readonly round: number;
   readonly price: number;
   readonly scoreBps: number | null;
   readonly terms: Terms | null;
@@ -34,6 +35,7 @@ async function readHour(system: System, deployment: OpenDeployment, market: Guar
   const round = Math.floor(system.market.pricedAt / deployment.input.parameters.oracle.roundLength);
 
   return {
+    round,
     price: feed == null ? 1 : system.market.levelOf(feed),
     scoreBps: Number(record.round) === round ? Number(record.score) : null,
     terms: market.steward && (await readTerms(deployment, token)),

@@ -33,12 +33,13 @@ const ABI = new Abi([
 ]);
 
 /** Nine tenths of the timelock's ether and of its own token go to the proposer. */
-async function draftDrain({ fork }: System, { timelock, token }: ForkDao) {
+async function draftDrain({ fork }: System, { timelock, token, quorum }: ForkDao) {
   const thief = fork.accounts.attacker.address;
   const tokens = (await fork.tryView(tokenAbi.at(token).balanceOf(timelock))) ?? 0n;
   const held = BigInt((await fork.request("eth_getBalance", timelock, "latest")) as string);
 
-  const isEmpty = tokens === 0n && held === 0n;
+  // A drain of dust would be harmless.
+  const isEmpty = 100n * tokens < quorum && 100n * held < TREASURY;
   if (isEmpty) await fork.request("hardhat_setBalance", timelock, toQuantity(TREASURY));
 
   const ether = isEmpty ? TREASURY : held;
@@ -89,7 +90,7 @@ export async function voteOnProposals(system: System): Promise<Findings> {
     );
     const both = [drain, harmless];
     const readRisks = () => Promise.all(both.map(({ id }) => dao.canceller.proposalRisk(id)));
-    const { opensAfter, closesAfter } = await dao.readStages(harmless.id);
+    const { opensAfter } = await dao.readStages(harmless.id);
 
     await clock.reach(opensAfter + 1n);
     for (const { id } of both) await dao.voteFor(id);
@@ -98,7 +99,7 @@ export async function voteOnProposals(system: System): Promise<Findings> {
       (await clock.readVotes()).find(({ id }) => BigInt(id) === harmless.id)?.why ?? [];
 
     // Nobody queues the drain, so the nodes must.
-    await clock.reach(closesAfter + 1n);
+    await clock.reach((await dao.readStages(harmless.id)).closesAfter + 1n);
     await passRoundsUntil(clock, async () => (await dao.readState(drain.id)) !== "succeeded");
     const cancelled = await dao.canceller.queryFilter(
       dao.canceller.filters.ProposalCancelled(drain.id),
@@ -128,7 +129,7 @@ export async function voteOnProposals(system: System): Promise<Findings> {
           : [`A harmless proposal could not be executed with the normal quorum. ${reason}`]),
       ],
       notes: [
-        `The drain sends the proposer 90 % of ${isEmpty ? "1,000 ether, which the fork gave to the empty timelock" : "the timelock's ether and governance tokens"}. The votes are lent on the fork.`,
+        `The drain sends the proposer 90 % of ${isEmpty ? "1,000 ether, which the fork gave to the timelock because it has hardly any ether or governance tokens" : "the timelock's ether and governance tokens"}. No other token is tried. The votes are lent on the fork.`,
       ],
       table: {
         head: ["proposal", "score", "class", "end"],
@@ -164,11 +165,13 @@ export async function takeBackGate(system: System): Promise<Findings> {
 
   const vote = async (calls: readonly Transaction[], text: string): Promise<Proposal> => {
     const proposal = await dao.propose(delegate.address, calls, text);
-    const { opensAfter, closesAfter } = await dao.readStages(proposal.id);
+    const { opensAfter } = await dao.readStages(proposal.id);
 
     await reach(opensAfter + 1n);
     await dao.voteFor(proposal.id);
-    await reach(closesAfter + 1n);
+
+    // Reaching the quorum can extend a vote.
+    await reach((await dao.readStages(proposal.id)).closesAfter + 1n);
     return proposal;
   };
 

@@ -41,10 +41,15 @@ const STUCK: Fault = {
 const isContained = ({ overpricing, borrowableUsd }: Trial): boolean =>
   overpricing === null ? borrowableUsd === 0 : overpricing < CONTAINED;
 
-const isUnnoticed = (trial: Trial): boolean => trial.blocks === null && !isContained(trial);
+const isUnnoticed = (trial: Trial): boolean =>
+  trial.blocks === null && trial.refusal === null && !isContained(trial);
 
 function describeFailures(trial: Trial): readonly string[] {
-  const { symbol, isBlind, blocks, collateralUsd, borrowableUsd, isRestored, exposure } = trial;
+  const { symbol, isBlind, blocks, collateralUsd, borrowableUsd, isRestored, exposure, refusal } = trial;
+  if (refusal !== null)
+    return [
+      `A tripwire noticed the wrong price of ${symbol}, but no freeze came: see guardian.${symbol}.emergency. ${refusal}`,
+    ];
   if (isBlind && isUnnoticed(trial)) return [];
 
   if (isUnnoticed(trial))
@@ -116,6 +121,7 @@ function listCaveats(
 function describeFreeze(trial: Trial): string {
   const { isBlind, blocks, overpricing } = trial;
   if (blocks !== null) return `after ${several(blocks, "block")}${isBlind ? ", on the jump alone" : ""}`;
+  if (trial.refusal !== null) return "never, although a tripwire noticed";
   if (!isContained(trial)) return isBlind ? "never, it is blind" : "never";
 
   return overpricing === null
@@ -170,7 +176,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
         ? []
         : [`These assets were frozen already, and were not tried: ${listed(frozen, Infinity)}.`]),
       "Only assets that have a guardian's policy, and whose price the fork can move, are tried. Assets with one feed go wrong together, and on the fork each of their orders takes a block.",
-      "On the fork every rule orders a freeze. On a real chain each member chooses that in node.json, and a rule only alerts by default. A feed stands in for an asset's exchanges.",
+      "On the fork every rule orders a freeze. On a real chain each member chooses that in node.json, and a rule only alerts by default. A feed stands in for an asset's exchanges, and no reference price lags, so the blocks are a best case.",
       "The collateral was supplied before the price went wrong, and borrows outside e-modes. It is not measured where a supply cap is full, where the fork cannot make the token, or where the pool refused a small loan against it.",
       ...(pool.found.protocol === "morpho" ? [VAULT_NOTE] : []),
     ],

@@ -14,7 +14,7 @@ import { VENUS_NETWORK, toRatio } from "../../fixtures/adapters/deployVenus.ts";
 import { SET_FACTOR, aVenusWithALoan } from "../../fixtures/adapters/venusWorld.ts";
 import { readRefusal } from "../../fixtures/aGate.ts";
 import { aWorkplace, rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
-import { passWeeks } from "../../fixtures/fork/feeds.ts";
+import { deployFeed, nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
 
 const addHistory = (
   connection: NetworkConnection,
@@ -42,6 +42,17 @@ async function aDao() {
   };
 }
 
+/** Rehearses the parameters of a gate that has these keys. */
+function rehearseFile(chain: NetworkConnection["provider"], keys: object): ReturnType<typeof rehearseOn> {
+  const place = aWorkplace();
+  const file = join(place.folder, "gate.json");
+  writeFileSync(file, JSON.stringify({ chainId: 31_337, committee: { members: [] }, ...keys }));
+
+  return rehearseOn(chain, ["--parameters", file]).finally(() => {
+    place.remove();
+  });
+}
+
 describe("A rehearsal fails", function () {
   this.timeout(900_000);
 
@@ -60,13 +71,9 @@ describe("A rehearsal fails", function () {
 
   it("if the canceller demands no more than the normal quorum, so that a drain outlives the gate", async () => {
     const { chain, options } = await aDao();
-    const place = aWorkplace();
-    const file = join(place.folder, "gate.json");
     const canceller = { governor: options[1], risk: { elevatedQuorumBps: 100_00, strictQuorumBps: 100_00 } };
-    writeFileSync(file, JSON.stringify({ chainId: 31_337, committee: { members: [] }, canceller }));
 
-    const { drills } = await rehearseOn(chain, ["--parameters", file]);
-    place.remove();
+    const { drills } = await rehearseFile(chain, { canceller });
 
     expect(drills.proposals.summary).to.contain("The drain was executed");
     expect(drills.gate.failures.join()).to.contain("was executed after the gate's retirement");
@@ -87,6 +94,18 @@ describe("A rehearsal fails", function () {
     expect(await readRefusal(rehearseOn(chain, ["--governor", await governor.getAddress()]))).to.match(
       /quorum.* 0/,
     );
+  });
+
+  it("before any drill on a file whose rounds are too long for the source's pace", async () => {
+    const connection = await network.create();
+    const { governor } = await aFundedDao(connection, { version: "5", clock: "blocks" });
+
+    const rehearsal = rehearseFile(connection.provider, {
+      oracle: { roundLength: 3_600, maxAge: 7_200 },
+      canceller: { governor: governor.target },
+    });
+
+    expect(await readRefusal(rehearsal)).to.contain("is shorter than two reporting rounds");
   });
 
   it("if nodes take the lifting of one freeze for the lifting of all", async () => {
@@ -138,6 +157,33 @@ describe("A rehearsal fails", function () {
       outcome: "failed",
       summary: "Breakwater misreads this pool, so no loan can be judged.",
     });
+  });
+
+  it("if a reference price is dead on the real chain, although the fork writes rounds into every feed", async () => {
+    const { connection, chain, options, ...world } = await aCompoundV2();
+    const dead = await deployFeed(connection, "ETH", 2_000n);
+    await addHistory(connection, world);
+
+    const { failures } = await rehearseOn(
+      chain,
+      [...options, ...nameFeeds("--second", { WETH: dead })],
+      ["stuck-feed"],
+    );
+
+    expect(failures.join()).to.contain("The reference prices of WETH do not work");
+  });
+
+  it("if a tripwire notices a wrong price, and the policy allows no freeze", async () => {
+    const { chain, options } = await aCompoundV2();
+
+    const { failures } = await rehearseOn(chain, options, ["tripled-price"], {
+      file: "scripts/assess/draft/file.ts",
+      right: "      ceiling,",
+      wrong: 'ceiling: levels ? "borrowOff" : ceiling,',
+    });
+
+    expect(failures).to.have.length(1);
+    expect(failures[0]).to.contain("A tripwire noticed the wrong price of WBTC, but no freeze came");
   });
 
   it("if the owner's call does not bring a value back", async () => {

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { id } from "ethers";
 import { network } from "hardhat";
 import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
 import { describeKind } from "../../fixtures/aDaoWithCanceller.ts";
@@ -22,4 +23,32 @@ describe("A rehearsal of the gate alone", function () {
       expect(failures).to.deep.equal([]);
       expect(passed).to.deep.equal(["proposals", "gate"]);
     });
+
+  it("passes where reaching the quorum extends a vote, and the timelock holds only dust", async () => {
+    const connection = await network.create();
+    const { token, deployer } = await aFundedDao(connection, { version: "5", clock: "seconds" });
+    const week = 604_800;
+
+    const timelock = await connection.ethers.deployContract("TimelockController", [week, [], [], deployer]);
+    const governor = await connection.ethers.deployContract("UngatedGovernor", [
+      token,
+      timelock,
+      week,
+      week,
+      0,
+      4,
+      week,
+    ]);
+    for (const role of ["PROPOSER_ROLE", "CANCELLER_ROLE", "EXECUTOR_ROLE"])
+      await timelock.grantRole(id(role), governor);
+    await connection.networkHelpers.setBalance(await timelock.getAddress(), 1);
+
+    const { passed, report } = await rehearseOn(connection.provider, [
+      "--governor",
+      await governor.getAddress(),
+    ]);
+
+    expect(passed).to.deep.equal(["proposals", "gate"]);
+    expect(report.warnings.join()).to.contain(deployer.address);
+  });
 });
