@@ -2,8 +2,9 @@ import { globSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { FeatureEngine } from "../../scoring/features/engine.ts";
 import { isOutOfDistribution } from "../../scoring/inference/distribution.ts";
-import { modelFolder, readManifest, shippedModelNames } from "../../scoring/inference/manifest.ts";
-import { loadModel } from "../../scoring/inference/model.ts";
+import { FORECASTER_VERSIONS } from "../../scoring/inference/forecasters.ts";
+import { modelFolder, shippedModelNames } from "../../scoring/inference/manifest.ts";
+import { loadModel, readMemberFile } from "../../scoring/inference/model.ts";
 import type { Model } from "../../scoring/inference/model.ts";
 import { probabilityAt, toScoreBps } from "../../scoring/inference/score.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -81,7 +82,7 @@ export async function addCurves(
   }
 }
 
-/** By the hashes of their models; a folder that holds none is passed over. */
+/** By the hashes of their models, with and without forecasters; a folder that holds none is passed over. */
 function foldersBeside(own: string): ReadonlyMap<string, string> {
   const cwd = dirname(resolve(own));
   const beside = globSync("*/model.onnx", { cwd }).map((file) => join(cwd, dirname(file)));
@@ -89,7 +90,9 @@ function foldersBeside(own: string): ReadonlyMap<string, string> {
   return new Map(
     folders.flatMap((folder) => {
       try {
-        return [[readManifest(folder).sha256, folder] as const];
+        return ([false, ...FORECASTER_VERSIONS] as const).map(
+          (withForecasters) => [readMemberFile(folder, { withForecasters }).sha256, folder] as const,
+        );
       } catch {
         return [];
       }

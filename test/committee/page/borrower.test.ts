@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { loadModel } from "../../../committee/scoring/inference/model.ts";
+import { loadModel, readMemberFile } from "../../../committee/scoring/inference/model.ts";
 import { readManifest } from "../../../committee/scoring/inference/manifest.ts";
 import { probabilityAt, toScoreBps } from "../../../committee/scoring/inference/score.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
@@ -248,14 +248,15 @@ describe("The chance that a loan is liquidated", () => {
     const feeds = panel.map((feed) => ({ feed, decimals: 8, latest: null, closes }));
     const snapshot = { hour: 3_600n * 450_000n, feeds } as unknown as Snapshot;
     const own = aModel(id("own"), 0.02);
-    const seats = [own.sha256, readManifest(folder).sha256, id("private")].map((hash) => ({
+    const joined = readMemberFile(folder, { withForecasters: 2 }).sha256;
+    const seats = [own.sha256, readManifest(folder).sha256, joined, id("private")].map((hash) => ({
       modelHash: lowerHex(hash),
       weightBps: 1,
       suspended: false,
     }));
     const forecasts = await forecastsOf(snapshot, seats, { own, folder: "nowhere/model", panel });
     const found = forecasts.curves.get(panel[1])!;
-    expect([found.length, forecasts.members]).to.deep.equal([2, 3]);
+    expect([found.length, forecasts.members]).to.deep.equal([3, 4]);
     const model = await loadModel(folder);
     const [row] = await model.probabilities([
       createEngineKeeper(panel).advance(snapshot).window(panel[1], model.manifest).values,
