@@ -18,6 +18,8 @@ export interface ServerInput {
   readonly controls: Pick<Controls, "act" | "state">;
   /** The address of the funded account, if it is not the usual one. */
   readonly visitor?: string;
+  /** In unix seconds, for a chain that may be in the past. The page takes its present from the header `date`. */
+  readonly readTime?: () => Promise<number>;
 }
 
 /** The panel and the funded account. No node's bundle has them. */
@@ -62,7 +64,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, input:
     sendJson(response, 200, await input.controls.act(await json(request)));
   else if (route === "POST /dev/wallet") sendJson(response, 200, await askWallet(await json(request), input));
   else if (route === "GET /") await sendIndex(response, input.pageUrl);
-  else if (file === undefined) passOn(request, response, input.pageUrl);
+  else if (file === undefined) passOn(request, response, input.pageUrl, await input.readTime?.());
   else {
     response.setHeader("content-type", path.endsWith(".css") ? "text/css" : "text/javascript");
     response.end(await file());
@@ -83,10 +85,17 @@ async function sendIndex(response: ServerResponse, pageUrl: string): Promise<voi
   response.end(html);
 }
 
-function passOn(request: IncomingMessage, response: ServerResponse, pageUrl: string): void {
+function passOn(
+  request: IncomingMessage,
+  response: ServerResponse,
+  pageUrl: string,
+  time: number | undefined,
+): void {
   const { method, url: path, headers } = request;
+  const dated = time === undefined ? {} : { date: new Date(1_000 * time).toUTCString() };
+
   const passed = sendRequest(pageUrl, { method, path, headers }, (answered) => {
-    answered.pipe(response.writeHead(answered.statusCode ?? 502, answered.headers));
+    answered.pipe(response.writeHead(answered.statusCode ?? 502, { ...answered.headers, ...dated }));
   });
 
   passed.on("error", () => {

@@ -94,14 +94,17 @@ export class ForkControls {
     }
 
     const factor = 1 + action.percent / 100;
-    return `${await (action.action === "move" ? this.#move(asset, factor) : this.#stick(asset, factor))}${linked}`;
+    const forms = market.listForms(asset).map(({ symbol }) => symbol);
+    const moved = forms.length === 0 ? "" : ` ${listed(forms)} moved with it.`;
+
+    return `${await (action.action === "move" ? this.#move(asset, factor) : this.#stick(asset, factor))}${linked}${moved}`;
   }
 
   async #move(asset: Asset, factor: number): Promise<string> {
     const { market } = this.#system;
 
     for (let hour = 0; hour < MOVE_HOURS; hour++) {
-      market.move([asset], factor ** (1 / MOVE_HOURS));
+      market.move([asset, ...market.listForms(asset)], factor ** (1 / MOVE_HOURS));
       await this.#clock.passHour();
     }
 
@@ -114,7 +117,7 @@ export class ForkControls {
     await this.#clock.passHour();
 
     if (!market.isWrong(asset)) market.setWrong(asset, 1);
-    market.move([asset], factor);
+    market.move([asset, ...market.listForms(asset)], factor);
     const stuck = `The pool's feed is stuck, while ${this.#describePrice(asset)}.`;
 
     if (pool === null || asset.references.length === 0) {

@@ -41,6 +41,7 @@ async function run(system: System, ports: Ports, folder: string): Promise<never>
     rpcUrl: fork.httpUrl,
     controls,
     visitor: fork.accounts.visitor.address,
+    readTime: fork.now,
   });
   say(describeSystem(system, ports, folder));
 

@@ -1,5 +1,7 @@
 // The world outside a forked pool: what each asset costs, and the feeds that report it.
 import type { Hex } from "../../committee/lib/hex.ts";
+import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
+import { familyOf } from "../assess/symbols.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import type { Fork } from "./chain.ts";
 import { encodePush, sendPushes } from "./feeds.ts";
@@ -108,6 +110,17 @@ export class ForkMarket {
   /** The asset, and all others whose price in the pool moves with it. */
   listLinked({ lever }: Asset): readonly Asset[] {
     return this.assets.filter(({ drivers }) => lever !== null && drivers.includes(lever));
+  }
+
+  /** Other forms of the same coin, such as staked ether, whose feeds do not build on this asset's. */
+  listForms(asset: Asset): readonly Asset[] {
+    const { follows, pricedBy } = familyOf(asset.symbol) ?? {};
+    if (follows === undefined || follows === DOLLAR || pricedBy !== undefined) return [];
+
+    const linked = this.listLinked(asset);
+    return this.assets.filter(
+      (one) => one.lever !== null && !linked.includes(one) && familyOf(one.symbol)?.follows === follows,
+    );
   }
 
   /** The feeds show the move with their next round. */

@@ -80,20 +80,13 @@ describe("A rehearsal fails", function () {
   });
 
   it("before any drill on a governor whose quorum is 0", async () => {
-    const { connection, chain, token, timelock } = await aDao();
-    const governor = await connection.ethers.deployContract("UngatedGovernor", [
-      token,
-      timelock,
-      86_400,
-      345_600,
-      0,
-      0,
-      0,
-    ]);
+    const { connection, chain, options, governor, enact } = await aDao();
+    const { to, data } = await governor.updateQuorumNumerator.populateTransaction(0);
+    await enact([{ target: to, data }]);
+    await connection.networkHelpers.mine(2);
 
-    expect(await readRefusal(rehearseOn(chain, ["--governor", await governor.getAddress()]))).to.match(
-      /quorum.* 0/,
-    );
+    const refusal = await readRefusal(rehearseOn(chain, options));
+    expect(refusal, refusal).to.contain("has a quorum of 0");
   });
 
   it("before any drill on a file whose rounds are too long for the source's pace", async () => {

@@ -105,10 +105,15 @@ describe("A fork of a real geth behind a limited endpoint", function () {
       expect(await act({ action: "move", symbol: "WBTC", percent: -15 })).to.contain("WBTC trades 1");
       expect(await act({ action: "stick", symbol: "LINK", percent: -30 })).to.contain("LINK is blind");
       expect(await act({ action: "stick", symbol: "WETH", percent: -30 })).to.contain(
-        "The market is frozen.",
+        "The market is frozen. wstETH moved with it.",
       );
 
-      const { tripwires } = (await (await fetch(`${page}/api/state`)).json()) as PageState;
+      const answer = await fetch(`${page}/api/state`);
+      const { tripwires, block } = (await answer.json()) as PageState;
+      expect(
+        Date.parse(answer.headers.get("date")!) / 1_000,
+        "the page's present is the fork's",
+      ).to.be.closeTo(block.time, 599);
       expect(tripwires?.alerts.map(({ name }) => name)).to.include("WETH");
       expect(
         globSync(".breakwater/fork-*/hardhat-cache/*", { cwd: place.folder }),
