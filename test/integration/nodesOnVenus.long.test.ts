@@ -15,13 +15,6 @@ import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
 
-/** BNB is frozen once and restored twice within a week, and the example allows two orders. */
-function allowThreeOrders(policy: unknown): object {
-  const { emergency, ...rest } = policy as { readonly emergency: object };
-
-  return { ...rest, emergency: { ...emergency, budget: 3 } };
-}
-
 for (const kind of VENUS_KINDS) {
   const connection = await network.create(VENUS_NETWORK);
   const { ethers, networkHelpers } = connection;
@@ -31,7 +24,7 @@ for (const kind of VENUS_KINDS) {
     let world: VenusWithALoan;
     let committee: FiveOfSeven;
     let liftWbtc: () => Promise<void>;
-    let liftWeth: () => Promise<void>;
+    let liftWbtcAgain: () => Promise<void>;
 
     async function handOverToDao(): Promise<void> {
       const { comptroller, accessControl, admin } = world.pool;
@@ -85,7 +78,7 @@ for (const kind of VENUS_KINDS) {
       await usdc.token!.mint(pool.admin, usdc.units(10_000));
       await world.govern(SET_FACTOR, weth.address, toRatio(0.805), toRatio(0.83));
       liftWbtc = await queueLifting(wbtc);
-      liftWeth = await queueLifting(weth);
+      liftWbtcAgain = await queueLifting(wbtc);
       await handOverToDao();
 
       committee = await startFiveOfSeven(connection, "venus", ({ guardian }) => ({
@@ -96,7 +89,7 @@ for (const kind of VENUS_KINDS) {
           BNB: describeReserve(bnb),
           USDC: describeReserve(usdc),
         },
-        guardian: { ...guardian, WBTC: guardian["WETH"], BNB: allowThreeOrders(guardian["WETH"]) },
+        guardian: { ...guardian, WBTC: guardian["WETH"], BNB: guardian["WETH"] },
       }));
     });
 
@@ -199,14 +192,18 @@ for (const kind of VENUS_KINDS) {
     });
 
     it("order the older freeze again when that timelock lifts a newer one", async () => {
-      const { weth, bnb } = world;
+      const { weth, wbtc, bnb, setPaused } = world;
       await triple(weth);
-      await expectFrozen(bnb, weth);
 
-      await weth.setPrice(1_600);
-      await liftAndAwaitOrder(liftWeth);
+      // BNB has spent both orders of its week, so its freeze could not come back once more.
+      await setPaused([bnb], "mint", false);
+      await triple(wbtc);
+      await expectFrozen(weth, wbtc);
 
-      await expectFrozen(bnb);
+      await wbtc.setPrice(40_000);
+      await liftAndAwaitOrder(liftWbtcAgain);
+
+      await expectFrozen(weth);
     });
 
     it("leave repaying and liquidating open", async () => {
