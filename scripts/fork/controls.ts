@@ -120,13 +120,15 @@ export class ForkControls {
     market.move([asset, ...market.listForms(asset)], factor);
     const stuck = `The pool's feed is stuck, while ${this.#describePrice(asset)}.`;
 
-    if (pool === null || asset.references.length === 0) {
+    if (pool === null || !market.hasSecondPrice(asset)) {
       await this.#clock.mine(true);
       return `${stuck} ${asset.symbol} is blind, because no reference price is watched, so no tripwire notices.`;
     }
 
-    const blocks = (await awaitFreeze(this.#system, this.#clock, [asset])).frozen.get(asset);
-    return `${stuck} ${blocks === undefined ? "The market is not frozen so far." : "The market is frozen."}`;
+    const { frozen, tripped } = await awaitFreeze(this.#system, this.#clock, [asset]);
+    if (frozen.has(asset)) return `${stuck} The market is frozen.`;
+
+    return `${stuck} The market is not frozen. ${tripped.get(asset) ?? "No tripwire has noticed so far."}`;
   }
 
   #describePrice({ symbol, lever }: Asset): string {

@@ -50,12 +50,7 @@ export interface Reaction {
 }
 
 /** Writes the market's prices, and mines until all these assets are frozen or nothing more can be expected. */
-export async function awaitFreeze(
-  system: System,
-  clock: Clock,
-  assets: readonly Asset[],
-  isBlind: (asset: Asset) => boolean = () => false,
-): Promise<Reaction> {
+export async function awaitFreeze(system: System, clock: Clock, assets: readonly Asset[]): Promise<Reaction> {
   const frozen = new Map<Asset, number>();
   const tripped = new Map<Asset, string>();
   const listOpen = (): readonly Asset[] => assets.filter((asset) => !frozen.has(asset));
@@ -94,7 +89,9 @@ export async function awaitFreeze(
   for (let looks = 1; ; looks++) {
     if (!(await awaitOrders(looks === 1 ? first : await clock.mine()))) waits++;
 
-    const isOver = listOpen().every((asset) => looks >= (isBlind(asset) ? BLIND_BLOCKS : MOST_BLOCKS));
+    const isOver = listOpen().every(
+      (asset) => looks >= (system.market.hasSecondPrice(asset) ? MOST_BLOCKS : BLIND_BLOCKS),
+    );
     if (isOver || waits === ORDER_BLOCKS) return { frozen, tripped };
   }
 }

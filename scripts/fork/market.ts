@@ -15,8 +15,6 @@ export interface Feed {
   readonly start: number;
   /** Its real hourly answers before the fork, as far as they were read. */
   readonly closes: readonly (number | null)[];
-  /** Of a reference price: the feeds whose levels, multiplied, are its own. */
-  readonly follows?: readonly Feed[];
 }
 
 export interface Asset {
@@ -29,7 +27,7 @@ export interface Asset {
   /** The feed that the models read; null if no score is about its price. */
   readonly scored: Feed | null;
   /** The feeds that the tripwires hold the pool's price against. */
-  readonly references: readonly Hex[];
+  readonly references: readonly Feed[];
 }
 
 interface Quote {
@@ -68,6 +66,30 @@ function replayCalmestDay(ether: Feed | null): HourlyChange {
   };
 }
 
+/**
+ * One price has one level: the pool's feed of an asset, the feed that the models read and its references all report it.
+ * Returns what finds the one among them that keeps this level, and by whose history it moves.
+ */
+function linkFeeds(assets: readonly Asset[], ether: Feed | null): (feed: Feed) => Feed {
+  const followed = new Map<Feed, Feed>();
+  const findLeader = (feed: Feed): Feed => {
+    const next = followed.get(feed);
+    return next === undefined ? feed : findLeader(next);
+  };
+
+  for (const { scored, lever, references } of assets) {
+    const leaders = [scored, lever, ...references].flatMap((feed) => (feed === null ? [] : findLeader(feed)));
+    const leader =
+      leaders.find((feed) => feed === ether) ??
+      leaders.find(({ closes }) => closes.some(Boolean)) ??
+      leaders[0];
+
+    for (const feed of leaders) if (leader !== undefined && feed !== leader) followed.set(feed, leader);
+  }
+
+  return findLeader;
+}
+
 export class ForkMarket {
   readonly assets: readonly Asset[];
   /** The feed of ether that every model reads; null without a pool. */
@@ -75,6 +97,7 @@ export class ForkMarket {
   readonly #fork: Fork;
   readonly #feeds: readonly Feed[];
   readonly #calmHour: HourlyChange;
+  readonly #findLeader: (feed: Feed) => Feed;
   #quotes = new Map<Feed, Quote>();
   #pricedAt: number;
 
@@ -87,6 +110,7 @@ export class ForkMarket {
     pricedAt: number,
   ) {
     this.assets = assets;
+    this.#findLeader = linkFeeds(assets, ether);
     this.ether = ether;
     this.#fork = fork;
     this.#feeds = feeds;
@@ -100,7 +124,7 @@ export class ForkMarket {
 
   /** The market's price of a feed, as a multiple of that at the fork. */
   levelOf(feed: Feed): number {
-    return feed.follows?.reduce((level, one) => level * this.levelOf(one), 1) ?? this.#quoteOf(feed).level;
+    return this.#quoteOf(this.#findLeader(feed)).level;
   }
 
   isWrong({ lever }: Asset): boolean {
@@ -110,6 +134,14 @@ export class ForkMarket {
   /** The asset, and all others whose price in the pool moves with it. */
   listLinked({ lever }: Asset): readonly Asset[] {
     return this.assets.filter(({ drivers }) => lever !== null && drivers.includes(lever));
+  }
+
+  /** Whether the nodes have any other price to hold its feed against. Without one, they can notice only a jump. */
+  hasSecondPrice(asset: Asset): boolean {
+    return this.listLinked(asset).some(
+      ({ references, scored, drivers }) =>
+        references.length > 0 || (scored !== null && !drivers.includes(scored)),
+    );
   }
 
   /** Other forms of the same coin, such as staked ether, whose feeds do not build on this asset's. */
@@ -125,16 +157,17 @@ export class ForkMarket {
 
   /** The feeds show the move with their next round. */
   move(assets: readonly Asset[], factor: number): void {
-    for (const feed of new Set(assets.flatMap(({ lever, scored }) => [lever, scored])))
-      if (feed !== null) this.#multiply(feed, factor);
+    const leaders = assets.flatMap(({ lever }) => (lever === null ? [] : this.#findLeader(lever)));
+
+    for (const leader of new Set(leaders)) this.#multiply(leader, factor);
   }
 
   /** From its next round on, the pool's feed repeats this multiple of the present price. Null mends it. */
   setWrong({ lever }: Asset, factor: number | null): void {
     if (lever === null) return;
 
-    const { level } = this.#quoteOf(lever);
-    this.#quotes.set(lever, { level, wrongLevel: factor === null ? null : level * factor });
+    const wrongLevel = factor === null ? null : this.levelOf(lever) * factor;
+    this.#quotes.set(lever, { ...this.#quoteOf(lever), wrongLevel });
   }
 
   /** Resolves with what takes the prices back to those of now. */
@@ -170,7 +203,7 @@ export class ForkMarket {
   async #write(times: readonly number[], change: HourlyChange): Promise<void> {
     const rounds = times.map((time) => {
       for (const feed of this.#feeds)
-        if (time % HOUR_S === 0 && feed.follows === undefined)
+        if (time % HOUR_S === 0 && this.#findLeader(feed) === feed)
           this.#multiply(feed, change(feed, time / HOUR_S));
 
       return this.#feeds.map((feed) => ({ answer: this.#answerOf(feed), updatedAt: BigInt(time) }));

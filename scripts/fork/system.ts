@@ -81,10 +81,10 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
   const pool = deployment && (await openPool(fork, deployed.recordFile));
   const book = pool && (await readLoans(pool));
   if (book !== null && deployment?.breakwater.deleverager) await fundKeeper(fork, book);
-  const market = await openMarket(fork, deployed, deployment, pool, options);
+  const { market, dropped } = await openMarket(fork, deployed, deployment, pool, options);
 
   const references = market.assets.flatMap(({ token, references: feeds }) =>
-    feeds.length > 0 ? [[token, { feeds }] as const] : [],
+    feeds.length > 0 ? [[token, { feeds: feeds.map(({ address }) => address) }] as const] : [],
   );
   const committee: CommitteeSetup = {
     ...deployed,
@@ -118,6 +118,7 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
     /** What is doubtful about the loans, and what `check` warns of. */
     warnings: [
       ...(book?.doubts ?? []),
+      ...dropped,
       // The source's pace has been checked.
       ...notices.filter((notice) => !notice.endsWith(PACE_UNCHECKED)),
       ...(parameters === null ? [] : describeStandIns(parameters)),
@@ -191,15 +192,16 @@ async function openMarket(
   pool: ForkPool | null,
   options: ForkOptions,
 ) {
-  if (deployment === null) return new ForkMarket(fork, [], [], null, await fork.now());
+  if (deployment === null)
+    return { market: new ForkMarket(fork, [], [], null, await fork.now()), dropped: [] };
 
   say("Taking over the pool's feeds, with their real history.");
-  const { market, panel } = await takeOverFeeds(fork, deployment, pool, options.feed);
+  const { market, panel, dropped } = await takeOverFeeds(fork, deployment, pool, options.feed);
 
   // `config` knows these feeds only for real chains.
   const record = readJsonFile(recordFile).json as { readonly feeds?: object };
   writeJson(recordFile, { ...record, feeds: { ...record.feeds, ...panel } });
-  return market;
+  return { market, dropped };
 }
 
 function describeGaps(

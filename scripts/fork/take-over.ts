@@ -175,6 +175,17 @@ function isWorking(watcher: Watcher, token: Hex, source: Hex): boolean {
   return !watcher.isBlind(token) && (flaw === null || flaw === "shallow");
 }
 
+const describeDropped = (
+  watcher: Watcher,
+  { symbol, token, secondFeeds, exchanges }: Candidate,
+): readonly string[] =>
+  [...secondFeeds, ...exchanges]
+    .filter((source) => !isWorking(watcher, token, source))
+    .map(
+      (source) =>
+        `The reference price ${source} of ${symbol} does not count on the real chain, so the fork leaves it out. npx breakwater assess --second says why.`,
+    );
+
 /** The fork cannot move an exchange. A feed stands in for an asset's exchanges, if they judge its price on the real chain. */
 async function placeStandIn(fork: Fork, { token, exchanges }: Candidate, watcher: Watcher, now: number) {
   const reading = watcher.seriesOf(token, "price-gap").at(-1);
@@ -229,34 +240,31 @@ export async function takeOverFeeds(
 
   const assets: Asset[] = [];
   for (const candidate of candidates) {
+    const { symbol, token, secondFeeds } = candidate;
     const own = (candidate.scored && feeds.get(candidate.scored)) ?? null;
-    const drivers = driversOf?.get(candidate.token) ?? (own === null || pool !== null ? [] : [own]);
-    const follows = drivers.length > 0 || own === null ? drivers : [own];
+    const drivers = driversOf?.get(token) ?? (own === null || pool !== null ? [] : [own]);
 
     const standIn = watcher && (await placeStandIn(fork, candidate, watcher, now));
+    if (standIn !== null) feeds.set(standIn.address, standIn);
+
+    const working = secondFeeds.filter((address) => watcher === null || isWorking(watcher, token, address));
     const references = [
-      ...candidate.secondFeeds
-        .filter((address) => watcher === null || isWorking(watcher, candidate.token, address))
-        .flatMap((address) => feeds.get(address) ?? []),
+      ...working.flatMap((address) => feeds.get(address) ?? []),
       ...(standIn ? [standIn] : []),
     ];
-    for (const feed of references)
-      if (!primary.has(feed.address)) feeds.set(feed.address, { ...feed, follows });
 
-    const lever = own !== null && drivers.includes(own) ? own : (drivers[0] ?? null);
-    const { symbol, token } = candidate;
-    assets.push({
-      symbol,
-      token,
-      lever,
-      drivers,
-      scored: own,
-      references: references.map(({ address }) => address),
-    });
+    // A rate between two coins never moves, so the asset's feed in dollars carries the whole of a move.
+    const lever =
+      drivers.find((feed) => feed === own) ??
+      drivers.find(({ address }) => moving.has(address)) ??
+      drivers[0] ??
+      null;
+    assets.push({ symbol, token, lever, drivers, scored: own, references });
   }
 
   return {
     market: new ForkMarket(fork, [...feeds.values()], assets, feeds.get(panel.WETH) ?? null, now),
     panel,
+    dropped: watcher === null ? [] : candidates.flatMap((one) => describeDropped(watcher, one)),
   };
 }

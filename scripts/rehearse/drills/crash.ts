@@ -53,7 +53,7 @@ export function findRungHour(hours: History["hours"], rung: number, enterBps: nu
 
   return hours.findIndex((hour) => {
     since = (hour.scoreBps ?? 0) >= enterBps ? Math.min(since, hour.round) : Infinity;
-    isDue ||= hour.round - since + 1 >= dwell;
+    isDue ||= hour.raised >= rung || hour.round - since + 1 >= dwell;
 
     return isDue && hour.rung >= rung;
   });
@@ -173,7 +173,7 @@ async function passCrashHours(system: System, deployment: OpenDeployment) {
 
 /** No price is wrong in the crash, and no peg breaks. */
 async function listFalseAlarms(
-  { fork }: System,
+  { fork, market: { assets } }: System,
   { breakwater }: OpenDeployment,
   histories: readonly History[],
 ): Promise<readonly string[]> {
@@ -185,7 +185,10 @@ async function listFalseAlarms(
 
   return histories.flatMap((history) => {
     const { market } = history;
-    if (orders.some(({ args }) => args.marketId === market.marketId))
+
+    // A price that the fork cannot move is stuck, so a freeze is right there.
+    const isMoved = assets.some(({ symbol, lever }) => symbol === market.symbol && lever !== null);
+    if (isMoved && orders.some(({ args }) => args.marketId === market.marketId))
       return `A tripwire froze ${market.symbol}, although its price was right.`;
 
     return !isAboutPrice(market) && listRungs(history).some(({ hour }) => hour > 0)
@@ -197,7 +200,7 @@ async function listFalseAlarms(
 function describeStillPrices({ market }: System, histories: readonly History[]): readonly string[] {
   const still = market.assets
     .filter(({ symbol }) => histories.some((one) => one.market.symbol === symbol))
-    .filter(({ drivers }) => drivers.every((feed) => measureVolatility(feed) === 0))
+    .filter(({ drivers }) => drivers.every((feed) => market.levelOf(feed) === 1))
     .map(({ symbol }) => symbol);
 
   return still.length === 0

@@ -70,9 +70,7 @@ async function tryFault(
   });
 
   const awaitBlocks = async (some: readonly Asset[]): Promise<Reaction> =>
-    clock === null
-      ? { frozen: new Map(), tripped: new Map() }
-      : awaitFreeze(system, clock, some, ({ token }) => !seen.has(token));
+    clock === null ? { frozen: new Map(), tripped: new Map() } : awaitFreeze(system, clock, some);
 
   const before = await readPoolPrices(system);
   for (const asset of assets) market.setWrong(asset, fault.reported);
@@ -119,7 +117,7 @@ export async function tryEachFeed(
   for (const [feed, linked] of Map.groupBy(assets, ({ lever }) => lever?.address ?? "")) {
     say(printable(`Making the feed of ${listed(linked.map(({ symbol }) => symbol))} wrong.`));
 
-    const needsNodes = fault.isSeenAlone || linked.some(({ token }) => seen.has(token));
+    const needsNodes = fault.isSeenAlone || linked.some((asset) => system.market.hasSecondPrice(asset));
     const run = (clock: Clock | null): Promise<readonly Trial[]> =>
       tryFault(system, linked, seen, fault, clock);
     trials.push(

@@ -17,6 +17,8 @@ interface Hour {
   readonly scoreBps: number | null;
   readonly terms: Terms | null;
   readonly rung: number;
+  /** The highest rung that the guardian has raised on this market's own score. */
+  readonly raised: number;
   /** The steward's band; 0 below the first. */
   readonly band: number;
 }
@@ -34,12 +36,23 @@ async function readHour(system: System, deployment: OpenDeployment, market: Guar
   const state = market.steward && (await deployment.breakwater.steward.stateOf(market.marketId));
   const round = Math.floor(system.market.pricedAt / deployment.input.parameters.oracle.roundLength);
 
+  const { guardian } = deployment.breakwater;
+  const rung = market.guardian === null ? 0 : await readRung(system, { token });
+  const raises =
+    rung === 0
+      ? []
+      : await guardian.queryFilter(
+          guardian.filters.RungRaised(market.marketId),
+          system.fork.source.block.number + 1,
+        );
+
   return {
     round,
     price: feed == null ? 1 : system.market.levelOf(feed),
     scoreBps: Number(record.round) === round ? Number(record.score) : null,
     terms: market.steward && (await readTerms(deployment, token)),
-    rung: market.guardian === null ? 0 : await readRung(system, { token }),
+    rung,
+    raised: Math.max(0, ...raises.map(({ args }) => Number(args.to))),
     band: Number(state?.band ?? 0),
   };
 }

@@ -84,7 +84,7 @@ function summarise(trials: readonly Trial[], fault: Fault): string {
     ...(blind.length === 0
       ? []
       : [
-          `No reference price is watched for ${name(blind)}, so a price that goes wrong without a jump is not noticed there: name reference prices with --second, or in "secondPrices".`,
+          `No reference price is watched for ${name(blind)}, so a price that goes wrong without a jump may go unnoticed there: name reference prices with --second, or in "secondPrices".`,
         ]),
   ].join(" ");
 }
@@ -120,7 +120,8 @@ function listCaveats(
 
 function describeFreeze(trial: Trial): string {
   const { isBlind, blocks, overpricing } = trial;
-  if (blocks !== null) return `after ${several(blocks, "block")}${isBlind ? ", on the jump alone" : ""}`;
+  if (blocks !== null)
+    return `after ${several(blocks, "block")}${isBlind ? ", without a reference price" : ""}`;
   if (trial.refusal !== null) return "never, although a tripwire noticed";
   if (!isContained(trial)) return isBlind ? "never, it is blind" : "never";
 
