@@ -23,7 +23,7 @@ async function readDevRecord({ networkConfig }) {
 }
 
 /** The lender that an earlier run has left on this chain; null if there is none. */
-async function findLender({ ethers }) {
+export async function findLender({ ethers }) {
   if (!existsSync(LENDER_FILE)) return null;
 
   const { target, asset } = readJson(LENDER_FILE);

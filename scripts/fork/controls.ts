@@ -125,10 +125,14 @@ export class ForkControls {
       return `${stuck} ${asset.symbol} is blind, because no reference price is watched, so no tripwire notices.`;
     }
 
-    const { frozen, tripped } = await awaitFreeze(this.#system, this.#clock, [asset]);
-    if (frozen.has(asset)) return `${stuck} The market is frozen.`;
+    const linked = market.listLinked(asset);
+    const { frozen, tripped } = await awaitFreeze(this.#system, this.#clock, linked);
+    const describeEnd = (one: Asset): string =>
+      frozen.has(one)
+        ? `${one.symbol} is frozen.`
+        : `${one.symbol} stays open. ${tripped.get(one) ?? (one.references.length === 0 ? "It has no reference price." : "No rule has tripped on it.")}`;
 
-    return `${stuck} The market is not frozen. ${tripped.get(asset) ?? "No tripwire has noticed so far."}`;
+    return [stuck, ...linked.map(describeEnd)].join(" ");
   }
 
   #describePrice({ symbol, lever }: Asset): string {

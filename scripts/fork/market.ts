@@ -22,6 +22,8 @@ export interface Asset {
   readonly token: Hex;
   /** The feed with which the pool's price is moved; null if there is none. */
   readonly lever: Feed | null;
+  /** Where the lever is a rate, such as DAI/ETH: the feed of the second coin. The lever's level is still in dollars. */
+  readonly quotedIn?: Feed;
   /** All feeds that raise the pool's price of it. */
   readonly drivers: readonly Feed[];
   /** The feed that the models read; null if no score is about its price. */
@@ -127,6 +129,14 @@ export class ForkMarket {
     return this.#quoteOf(this.#findLeader(feed)).level;
   }
 
+  /** What the feed's next round reports. */
+  answerOf(feed: Feed): bigint {
+    const level = this.#quoteOf(feed).wrongLevel ?? this.levelOf(feed);
+    const quotedIn = this.assets.find(({ lever }) => lever === feed)?.quotedIn;
+
+    return BigInt(Math.max(1, Math.round((feed.start * level) / (quotedIn ? this.levelOf(quotedIn) : 1))));
+  }
+
   isWrong({ lever }: Asset): boolean {
     return lever !== null && this.#quoteOf(lever).wrongLevel !== null;
   }
@@ -206,7 +216,7 @@ export class ForkMarket {
         if (time % HOUR_S === 0 && this.#findLeader(feed) === feed)
           this.#multiply(feed, change(feed, time / HOUR_S));
 
-      return this.#feeds.map((feed) => ({ answer: this.#answerOf(feed), updatedAt: BigInt(time) }));
+      return this.#feeds.map((feed) => ({ answer: this.answerOf(feed), updatedAt: BigInt(time) }));
     });
     const pushes = this.#feeds.map(({ address }, place) =>
       encodePush(
@@ -219,12 +229,6 @@ export class ForkMarket {
     // Blocks that were mined in bulk may be later than the hours that they skipped.
     await this.#fork.setNextTime(Math.max(this.#pricedAt, await this.#fork.now()));
     await sendPushes(this.#fork, pushes);
-  }
-
-  #answerOf(feed: Feed): bigint {
-    const level = this.#quoteOf(feed).wrongLevel ?? this.levelOf(feed);
-
-    return BigInt(Math.max(1, Math.round(feed.start * level)));
   }
 
   #quoteOf(feed: Feed): Quote {

@@ -203,6 +203,19 @@ async function placeStandIn(fork: Fork, { token, exchanges }: Candidate, watcher
   return { address, start, closes: [] };
 }
 
+/** An asset that is priced through ether moves with ether, unless the models read a price of its own. Its rate then carries that. */
+function chooseLever(
+  drivers: readonly Feed[],
+  scored: Feed | null,
+  inDollars: ReadonlySet<Hex>,
+): Pick<Asset, "lever" | "quotedIn"> {
+  if (scored !== null && drivers.includes(scored)) return { lever: scored };
+
+  const base = drivers.find(({ address }) => inDollars.has(address));
+  const rate = drivers.find(({ address }) => !inDollars.has(address));
+  return scored && base && rate ? { lever: rate, quotedIn: base } : { lever: base ?? rate ?? null };
+}
+
 /** @param pool Null if Breakwater has no reader of it. Its price is then taken to move with the feed that is scored. */
 export async function takeOverFeeds(
   fork: Fork,
@@ -252,14 +265,7 @@ export async function takeOverFeeds(
       ...working.flatMap((address) => feeds.get(address) ?? []),
       ...(standIn ? [standIn] : []),
     ];
-
-    // A rate between two coins never moves, so the asset's feed in dollars carries the whole of a move.
-    const lever =
-      drivers.find((feed) => feed === own) ??
-      drivers.find(({ address }) => moving.has(address)) ??
-      drivers[0] ??
-      null;
-    assets.push({ symbol, token, lever, drivers, scored: own, references });
+    assets.push({ symbol, token, drivers, scored: own, references, ...chooseLever(drivers, own, moving) });
   }
 
   return {

@@ -14,7 +14,7 @@ const FORK = {
   sendAs: ignore,
 } as unknown as Fork;
 
-/** Two coins with three feeds each. Each asset takes any of its coin's feeds for each job, and some multiply that by a rate. */
+/** Two coins with three feeds each. Each asset takes any of its coin's feeds for each job, and some are priced through a rate. */
 function aMarket(seed: number) {
   const random = createRandom(seed);
   const pick = <Item>(items: readonly Item[]): Item =>
@@ -22,7 +22,7 @@ function aMarket(seed: number) {
 
   const feeds = Array.from({ length: 12 }, (_, place): Feed => ({
     address: lowerHex(toBeHex(place + 1, 20)),
-    start: 1e8,
+    start: 1e18,
     closes: [],
   }));
   const coins = [feeds.slice(0, 3), feeds.slice(3, 6)];
@@ -30,14 +30,18 @@ function aMarket(seed: number) {
 
   const assets = rates.map((rate, place) => {
     const own = coins[place % 2]!;
-    const lever = pick(own);
-    const drivers = [...pick([[], [rate]]), lever];
+    const base = pick(own);
+    const quotedIn = pick(coins.flat());
+    const priced = pick([
+      { lever: base, drivers: [base] },
+      { lever: base, drivers: [rate, base] },
+      { lever: rate, quotedIn, drivers: [rate, quotedIn] },
+    ]);
 
     return {
       symbol: `T${place}`,
       token: rate.address,
-      lever,
-      drivers,
+      ...priced,
       scored: pick(own),
       references: [pick(own)],
     };
@@ -52,7 +56,9 @@ describe("The prices of a fork", () => {
     for (let seed = 1; seed <= 100; seed++) {
       const { market, pick, change } = aMarket(seed);
       const readPrices = (): number[] =>
-        market.assets.map(({ drivers }) => drivers.reduce((price, feed) => price * market.levelOf(feed), 1));
+        market.assets.map(({ drivers }) =>
+          drivers.reduce((price, feed) => (price * Number(market.answerOf(feed))) / feed.start, 1),
+        );
 
       for (let hour = 1; hour <= 3; hour++) {
         await market.passTo(3_600 * hour, change);
@@ -62,7 +68,7 @@ describe("The prices of a fork", () => {
 
         const after = readPrices();
         expect(after[moved], `seed ${seed}`).to.be.closeTo(0.8 * before[moved]!, 1e-9);
-        expect(after[(moved + 1) % 6], `seed ${seed}`).to.equal(before[(moved + 1) % 6]);
+        expect(after[(moved + 1) % 6], `seed ${seed}`).to.be.closeTo(before[(moved + 1) % 6]!, 1e-9);
 
         for (const [place, { scored, references }] of market.assets.entries())
           for (const feed of [scored!, ...references])

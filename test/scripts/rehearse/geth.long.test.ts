@@ -105,7 +105,7 @@ describe("A fork of a real geth behind a limited endpoint", function () {
       expect(await act({ action: "move", symbol: "WBTC", percent: -15 })).to.contain("WBTC trades 1");
       expect(await act({ action: "stick", symbol: "LINK", percent: -30 })).to.contain("LINK is blind");
       expect(await act({ action: "stick", symbol: "WETH", percent: -30 })).to.contain(
-        "The market is frozen. wstETH moved with it.",
+        "WETH is frozen. wstETH moved with it.",
       );
 
       const answer = await fetch(`${page}/api/state`);
