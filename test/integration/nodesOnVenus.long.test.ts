@@ -184,7 +184,9 @@ for (const kind of VENUS_KINDS) {
       const { wbtc, bnb } = world;
       await triple(bnb);
       await expectFrozen(wbtc, bnb);
-      await wbtc.setPrice(40_000);
+
+      // Only a new high trips the rule, and the next test triples this price again.
+      await wbtc.setPrice(41_000);
 
       await liftAndAwaitOrder(liftWbtc);
 
