@@ -79,6 +79,9 @@ async function tryFault(
   const { frozen, tripped } = await awaitBlocks(assets);
   const after = await readPoolPrices(system);
 
+  // A node that has not yet seen the freeze would simply send its first order again.
+  for (let look = 0; look < 2; look++) await clock?.committee.awaitLooks(await clock.mine());
+
   const isUndone = frozen.size > 0 && (await holders[0]?.tester?.reopenSharedBorrowing()) === true;
   const restored = isUndone ? await awaitBlocks([...frozen.keys()]) : null;
 
