@@ -11,7 +11,12 @@ const CLASSES: Readonly<Record<Outcome, string>> = {
   "not run": "unknown",
 };
 
+/** Only a pass that leaves nothing unprotected or unknown is green. */
+const chooseClass = (outcome: Outcome, caveats: readonly string[] = []): string =>
+  outcome === "passed" && caveats.length > 0 ? "warned" : CLASSES[outcome];
+
 const OWN_STYLE = `
+.warned { border-color: #b45309; background: #fff7e6; }
 .passed { border-color: #15803d; background: #effaf2; }
 .drills { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); gap: .5rem; padding: 0; list-style: none; }
 .drills a { display: flex; justify-content: space-between; gap: 1rem; margin: 0; padding: .5rem .75rem; color: inherit; font-size: 1rem; text-decoration: none; }
@@ -88,6 +93,7 @@ function toSection({
   outcome,
   summary,
   failures,
+  caveats = [],
   notes = [],
   table,
   courses = [],
@@ -99,6 +105,7 @@ function toSection({
   return [
     `<section id="${name}">${element("h2", `${title}: ${outcome}`)}${element("p", summary)}`,
     failures.map((failure) => element("p", failure, ' class="verdict danger"')).join("\n"),
+    toList(caveats),
     figures.length === 0 ? "" : `<div class="charts">${figures.join("")}</div>`,
     table === undefined || table.rows.length === 0 ? "" : tableOf(table),
     `${toList(notes, ' class="notes"')}</section>`,
@@ -106,13 +113,14 @@ function toSection({
 }
 
 export function toHtml(report: Report): string {
-  const { outcome, verdict, drills } = report;
+  const { outcome, verdict, drills, warnings } = report;
+  const caveats = [...warnings, ...drills.flatMap((drill) => drill.caveats ?? [])];
   const prefaces = listPrefaces(report).map(
     ({ title, points }) => `<section class="flagged">${element("h2", title)}${toList(points)}</section>`,
   );
   const links = drills.map(
     (drill) =>
-      `<li><a class="verdict ${CLASSES[drill.outcome]}" href="#${drill.name}">${escaped(drill.title)} ${element("strong", drill.outcome)}</a></li>`,
+      `<li><a class="verdict ${chooseClass(drill.outcome, drill.caveats)}" href="#${drill.name}">${escaped(drill.title)} ${element("strong", drill.outcome)}</a></li>`,
   );
 
   return `<!doctype html>
@@ -123,7 +131,7 @@ export function toHtml(report: Report): string {
 <style>${STYLE}${OWN_STYLE}</style></head>
 <body><main><h1>A rehearsal of Breakwater</h1>
 ${element("p", describeSubject(report), ' class="muted"')}
-<p class="verdict ${CLASSES[outcome]}">${element("strong", verdict)}</p>
+<p class="verdict ${chooseClass(outcome, caveats)}">${element("strong", verdict)}</p>
 <ul class="drills">${links.join("\n")}</ul>
 ${prefaces.join("\n")}
 ${drills.map(toSection).join("\n")}</main>

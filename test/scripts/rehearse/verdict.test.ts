@@ -41,6 +41,11 @@ describe("The verdict of a rehearsal", () => {
     expect(aReport({ ...PASSED, caveats: ["LINK is blind."] }).verdict).to.contain("LINK is blind.");
   });
 
+  it("is green on the page only without a caveat", () => {
+    expect(toHtml(aReport(PASSED))).to.contain('"verdict passed"');
+    expect(toHtml(aReport({ ...PASSED, caveats: ["LINK is blind."] }))).to.not.contain('"verdict passed"');
+  });
+
   it("keeps a token's name text", () => {
     const name = "<script>[x](https://example.com)</script>";
     const course = { symbol: name, prices: [1, 0.5], scoresBps: [null, 40_00], ltvsBps: null, rungs: [0, 1] };
