@@ -1,10 +1,10 @@
-import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Fork } from "../../../scripts/fork/chain.ts";
 import { ForkMarket } from "../../../scripts/fork/market.ts";
 import type { Feed } from "../../../scripts/fork/market.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 
 const ignore = (): Promise<number> => Promise.resolve(0);
 const FORK = {
@@ -67,12 +67,12 @@ describe("The prices of a fork", () => {
         market.move([market.assets[moved]!], 0.8);
 
         const after = readPrices();
-        expect(after[moved], `seed ${seed}`).to.be.closeTo(0.8 * before[moved]!, 1e-9);
-        expect(after[(moved + 1) % 6], `seed ${seed}`).to.be.closeTo(before[(moved + 1) % 6]!, 1e-9);
+        expectNearly(after[moved]!, 0.8 * before[moved]!, 1e-9, `seed ${seed}`);
+        expectNearly(after[(moved + 1) % 6]!, before[(moved + 1) % 6]!, 1e-9, `seed ${seed}`);
 
         for (const [place, { scored, references }] of market.assets.entries())
           for (const feed of [scored!, ...references])
-            expect(market.levelOf(feed), `seed ${seed}`).to.be.closeTo(after[place]!, 1e-9);
+            expectNearly(market.levelOf(feed), after[place]!, 1e-9, `seed ${seed}`);
       }
     }
   });
