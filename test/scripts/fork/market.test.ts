@@ -67,8 +67,8 @@ describe("The prices of a fork", () => {
         market.move([market.assets[moved]!], 0.8);
 
         const after = readPrices();
-        expectNearly(after[moved]!, 0.8 * before[moved]!, 1e-9, `seed ${seed}`);
-        expectNearly(after[(moved + 1) % 6]!, before[(moved + 1) % 6]!, 1e-9, `seed ${seed}`);
+        expectNearly(after[moved], 0.8 * before[moved]!, 1e-9, `seed ${seed}`);
+        expectNearly(after[(moved + 1) % 6], before[(moved + 1) % 6]!, 1e-9, `seed ${seed}`);
 
         for (const [place, { scored, references }] of market.assets.entries())
           for (const feed of [scored!, ...references])
