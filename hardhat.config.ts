@@ -25,8 +25,11 @@ const ON_A_HOT_PATH = [
   "test/symbolic/report/RoundProofs.sol",
 ];
 
-/** What OpenZeppelin's governor leaves little room beside, under the limit on a contract's code: the IR makes it smaller. */
-const NEAR_THE_SIZE_LIMIT = ["contracts/governance/RiskGatedGovernor.sol"];
+/** What its base contract leaves little room for, under the limit on a contract's code: the IR makes it smaller. */
+const NEAR_THE_SIZE_LIMIT = [
+  "contracts/governance/RiskGatedGovernor.sol",
+  "contracts/SampledSkillLedger.sol",
+];
 
 /** The compiler comes from npm, so that a build downloads nothing: the path must be absolute. */
 const soljson = solcOf("0.8.37", require.resolve("./scripts/tools/hardhat/soljson.ts"));

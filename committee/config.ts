@@ -64,6 +64,7 @@ const ledgerSchema = z.strictObject({
   address,
   keep: isTrue,
   history: address.optional(),
+  historyMarkets: listOf(marketId, "market ids").optional(),
   stageMs,
   maxGas: integer(500_000, 16_000_000, "gas").default(3_000_000),
   maxFeedRounds: integer(1, 1_000, "rounds").default(100),

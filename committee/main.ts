@@ -68,6 +68,7 @@ async function execute(args: Arguments): Promise<boolean> {
   const config = loadConfig(args.config);
   switch (args.command) {
     case "doctor":
+      if (args.passwordFile !== undefined) config.keys.passwordFile = args.passwordFile;
       if (isGateMember(config))
         return (await import("./commands/doctor/gate.ts")).diagnoseGate(config, args.testAlert);
       return hasSeat(config)

@@ -108,7 +108,7 @@ contract SkillLedger is ISkillLedger {
         IRiskOracle.Report calldata report,
         bytes32 committeeDigest,
         bytes32 marketsDigest
-    ) external override {
+    ) public virtual override {
         MarketId[] memory ids = oracle.marketsAt(marketsDigest);
         uint64 mask = report.marketMask;
         if (mask == 0 || mask >> ids.length != 0) revert MarketMaskOutOfRange(mask, ids.length);

@@ -10,6 +10,8 @@ export const deploymentSchema = z.object({
   multicall: address.default(MULTICALL),
   markets: z.record(z.string(), z.object({ feed: address })),
   feeds: z.record(z.string(), address).optional(),
+  /** Records of release 0.7.0 and earlier lack it. */
+  historyMarkets: z.array(z.string()).optional(),
   proposals: z.unknown().optional(),
   contracts: z.record(z.string(), z.object({ address })),
   pools: z

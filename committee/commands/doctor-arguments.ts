@@ -12,6 +12,10 @@ docs/own-model.md is the guide.`,
     config: { value: FILE, about: CONFIG.config.about },
     ...PARENT,
     "test-alert": { about: "post one test alert to tripwires.webhook; it may wake somebody" },
+    "password-file": {
+      value: FILE,
+      about: "the keystores' password, where only the running service has keys.passwordFile",
+    },
     model: {
       value: text("MODEL", "an ONNX file, a model's folder or the name of a shipped model"),
       about: "an ONNX file, a model's folder, or the name of a shipped model",
@@ -24,7 +28,18 @@ docs/own-model.md is the guide.`,
     },
   },
   example: "--config node.json",
-  read: ({ config, "test-alert": testAlert, model, "stride-hours": strideHours, out, architecture }) => {
+  read: ({
+    config,
+    "test-alert": testAlert,
+    "password-file": passwordFile,
+    model,
+    "stride-hours": strideHours,
+    out,
+    architecture,
+  }) => {
+    if (passwordFile !== undefined && config === undefined)
+      throw new UsageError("--password-file needs --config");
+
     if (model !== undefined) {
       if (config !== undefined || testAlert)
         throw new UsageError("--model checks a model without a node: leave out --config and --test-alert");
@@ -33,7 +48,7 @@ docs/own-model.md is the guide.`,
 
     if ((strideHours ?? out ?? architecture) !== undefined) throw new UsageError("--model is missing");
     if (config === undefined) throw new UsageError("--config is missing");
-    return { config, ...(testAlert && { testAlert }) };
+    return { config, ...(testAlert && { testAlert }), ...(passwordFile && { passwordFile }) };
   },
 });
 

@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { getAddress } from "ethers";
 import type { Rpc } from "../chain/rpc.ts";
 import type { Config } from "../config.ts";
@@ -75,6 +76,7 @@ export async function configure(input: MemberSetup): Promise<string> {
   readManifest(model);
   const forecasters = findForecasters(model, modelHash);
   const { name, member, ...sections } = describeMember(input, members, (signer) => seatOf(signer).index);
+  const { historyMarkets = [] } = recorded;
   const config = {
     name,
     member,
@@ -91,13 +93,16 @@ export async function configure(input: MemberSetup): Promise<string> {
       panel: { BTC: feedOf("BTC"), ETH: feedOf("ETH") },
       ...(uptimeFeed === undefined ? {} : { sequencer: { feed: uptimeFeed } }),
     },
-    model: relativeTo(input.out, model),
+    // A shipped model's name stays right when node.json is moved.
+    model:
+      shippedModelNames().find((shipped) => resolve(modelFolder(shipped)) === resolve(model)) ??
+      relativeTo(input.out, model),
     // Release 0.5.0 knows version 1 only as `true`.
     ...(forecasters !== undefined && { withForecasters: forecasters === 1 || forecasters }),
     ...sections,
     ledger: {
       address: addressOf("SkillLedger"),
-      history: addressOf("ScoreHistory"),
+      ...(historyMarkets.length > 0 && { history: addressOf("ScoreHistory"), historyMarkets }),
       keep: member < KEEPERS,
       shadow: contracts["ShadowLedger"] && { address: contracts["ShadowLedger"].address },
     },
@@ -122,7 +127,11 @@ export async function configure(input: MemberSetup): Promise<string> {
   };
   writeConfig(input.out, config);
   const unwatched = canWatch ? "" : "It has no tripwires, since the node cannot read this protocol's pool. ";
-  return `${input.out} is written. ${unwatched}Check it: npx breakwater doctor --config ${input.out}\n`;
+  const unrecorded =
+    recorded.historyMarkets === undefined && member < KEEPERS
+      ? 'It records no scores in ScoreHistory: if a consumer needs them, add "history" to the parameters and run deploy and config again. '
+      : "";
+  return `${input.out} is written. ${unwatched}${unrecorded}Check it: npx breakwater doctor --config ${input.out}\n`;
 }
 
 /** Earlier releases recorded a pool only where its losses are scored. The page needs it to offer the deleverager. */

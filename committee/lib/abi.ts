@@ -54,6 +54,13 @@ export const ledgerAbi = new Abi([
   "function witnessedAt(bytes32 batchHash) view returns (uint40)",
 ]);
 
+export const sampleAbi = new Abi([
+  "function draw(uint64 round, uint80 feedRoundId) returns (uint64 drawn)",
+  "function drawnRound(uint64 round) view returns (uint64)",
+  "function sampleRounds() view returns (uint64)",
+  "function seedFeed() view returns (address)",
+]);
+
 export const bondsAbi = new Abi([
   "function bondOf(address signer) view returns (uint256)",
   "function isBonded(address signer) view returns (bool)",
@@ -273,6 +280,7 @@ export const multicallAbi = new Abi([
 /** What calls of the node may end in. */
 export const revertsAbi = new Abi([
   "error AccountedTooLate(bytes32 marketId, uint256 latest, uint256 current)",
+  "error AlreadyDrawn(uint64 round, uint64 drawnRound)",
   "error AlreadySettled(bytes32 marketId, uint64 observedAt, uint8 outcome)",
   "error AuthorityEnded(bytes32 marketId, uint256 authorityUntil)",
   "error BatchTooLong(uint256 length, uint256 max)",
@@ -298,6 +306,7 @@ export const revertsAbi = new Abi([
   "error MemberSuspendedAlready(uint8 member)",
   "error MembersNotAscending(uint8 previous, uint8 member)",
   "error MembersSuspended(uint256 suspendedNamed)",
+  "error NoSeedFeed()",
   "error NotBonded(uint256 member, address signer)",
   "error NotEnoughGas(uint256 left, uint256 needed)",
   "error NotHealthier(uint256 healthAfter, uint256 healthBefore)",
@@ -322,6 +331,7 @@ export const revertsAbi = new Abi([
   "error ReportTooOld(uint64 observedAt, uint256 earliest)",
   "error RiskFixedAlready(uint256 proposalId, uint48 fixedAt)",
   "error RoundAfterObservation(uint80 roundId, uint256 updatedAt, uint256 observedAt)",
+  "error RoundNotDrawn(uint64 round, uint64 drawnRound)",
   "error RoundNotInForce(uint80 roundId, uint80 successor, uint256 successorUpdatedAt, uint256 observedAt)",
   "error RoundNotRecorded(bytes32 marketId, uint256 round)",
   "error RoundUnderWay(uint256 secondsIntoRound, uint256 earliest)",

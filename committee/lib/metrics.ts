@@ -53,7 +53,7 @@ export const METRICS = {
   ),
   breakwater_gas_balance: gauge("What a gas account holds, in the chain's currency.", "account", "chain"),
   breakwater_gas_rounds_left: gauge(
-    "Rounds that a gas account pays for at the present price, if this node sends every report.",
+    "Rounds that a gas account pays for at the present price. A round costs what the node has spent on average in the last week, and at least the estimate for its jobs.",
     "account",
     "chain",
   ),

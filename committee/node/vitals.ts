@@ -4,12 +4,18 @@ import { pinnedAt } from "../chain/chain-reader.ts";
 import type { Block } from "../chain/chain-reader.ts";
 import type { Roster } from "../chain/roster.ts";
 import type { KeptRound } from "../store/sqlite.ts";
+import { HOME_LANE } from "../chain/nonces.ts";
+import { estimateOwnGas, sumGas } from "./bill/gas.ts";
+import type { OwnGas } from "./bill/gas.ts";
+import { Spending } from "./bill/spending.ts";
+import type { Cost } from "./bill/spending.ts";
 import { gasOfRound, readGasAccount } from "./gas-account.ts";
 import type { GasAccount, Payer } from "./gas-account.ts";
 import type { NodeDeps } from "./parts.ts";
 import { longestHorizon } from "../jobs/ledger/cycle.ts";
 import { OUTCOME, readDueWindows, readLedgerState } from "../jobs/ledger/ledger.ts";
 import { ledgerOf } from "../jobs/ledger/ledger-keeper.ts";
+import { readRatedRound } from "../jobs/ledger/sample.ts";
 
 export { gasOfRound };
 export type { GasAccount };
@@ -23,6 +29,9 @@ export interface VitalsState {
   readonly unkept?: string | null;
 }
 
+/** With its name in the store, and the gas that its jobs are expected to take in a round. */
+type JobPayer = Payer & { readonly lane: string; readonly roundGas: number };
+
 const EVERY_MS = 60_000;
 /** A keeper has closed an epoch within so many rounds of its end. */
 const EPOCH_GRACE_ROUNDS = 3n;
@@ -32,6 +41,8 @@ export class Vitals extends Turns {
   #state: Omit<VitalsState, "signerFailures"> = { accounts: [] };
   readonly #remote: readonly RemoteKey[];
   readonly #deps: NodeDeps;
+  readonly #spendings = new Map<string, Spending>();
+  #expected: { readonly digest: string; readonly jobs: OwnGas } | null = null;
   #readAt = -Infinity;
   /** The round that was looked at last. It is looked at again while no later one is old enough, as after a halt of the chain. */
   #sample: KeptRound | null = null;
@@ -75,31 +86,67 @@ export class Vitals extends Turns {
   }
 
   async readAccounts(roster: Roster, signal: AbortSignal): Promise<void> {
-    const roundGas = gasOfRound(roster.quorum, roster.markets.length);
-    const accounts = await Promise.all(
-      this.#payers().map((one) => readGasAccount(one, roundGas, this.#deps.metrics, signal)),
-    );
+    const { store, clock, metrics, config } = this.#deps;
+    if (config.dryRun) return;
+
+    const read = ({ lane, roundGas, ...payer }: JobPayer): Promise<GasAccount> => {
+      const spending = this.#spendings.get(lane) ?? new Spending({ ...payer, lane, store, clock });
+      this.#spendings.set(lane, spending);
+
+      const readRoundCost = (): Promise<Cost> => spending.readRoundCost(roster.roundLength, signal);
+      return readGasAccount({ ...payer, readRoundCost }, BigInt(Math.ceil(roundGas)), metrics, signal);
+    };
+
+    const accounts = await Promise.all(this.#payers(roster, await this.#estimate(roster, signal)).map(read));
     this.#state = { ...this.#state, accounts };
   }
 
-  #payers(): readonly Payer[] {
+  /** Until the ledger and the feeds can be read, each job counts as sending every report. */
+  async #estimate(roster: Roster, signal: AbortSignal): Promise<OwnGas> {
+    const { rpc, config } = this.#deps;
+    if (this.#expected?.digest === roster.configDigest) return this.#expected.jobs;
+
+    try {
+      const at = pinnedAt({ rpc, contracts: config.chain, signal }, await rpc.head(signal));
+      this.#expected = { digest: roster.configDigest, jobs: await estimateOwnGas(config, roster, at) };
+      return this.#expected.jobs;
+    } catch {
+      signal.throwIfAborted();
+      const reports = Number(gasOfRound(roster.quorum, roster.markets.length));
+      return { reports, hooks: reports };
+    }
+  }
+
+  #payers({ quorum, markets }: Roster, jobs: OwnGas): readonly JobPayer[] {
     const { config, rpc, wallet, hooksKey, mirrors } = this.#deps;
-    const { chain, hooks, dryRun } = config;
+    const { chain, hooks } = config;
     const home = { chainId: chain.chainId, rpc };
     const forHooks = {
       address: hooksKey ? addressOfKey(hooksKey) : wallet.address,
       largestGas: BigInt(hooks?.maxGas ?? 0),
+      lane: "hooks",
+      roundGas: jobs.hooks,
     };
-    const own = { address: wallet.address, largestGas: wallet.largestGas() };
-    const isOne = forHooks.address === own.address;
-    const atHome = isOne ? [own.largestGas > forHooks.largestGas ? own : forHooks] : [own, forHooks];
+    const own = {
+      address: wallet.address,
+      largestGas: wallet.largestGas(),
+      lane: HOME_LANE,
+      roundGas: sumGas(jobs),
+    };
+    const { largestGas } = own.largestGas > forHooks.largestGas ? own : forHooks;
+    const atHome =
+      forHooks.address === own.address
+        ? [{ ...own, largestGas }]
+        : [{ ...own, roundGas: own.roundGas - jobs.hooks }, forHooks];
     const away = mirrors.map((one) => ({
       chainId: one.mirror.chainId,
       rpc: one.rpc,
       address: one.wallet.address,
       largestGas: one.wallet.largestGas(),
+      lane: `mirror ${one.mirror.chainId}`,
+      roundGas: Number(gasOfRound(quorum, markets.length)),
     }));
-    return dryRun ? [] : [...atHome.map((one) => ({ ...home, ...one })), ...away];
+    return [...atHome.map((one) => ({ ...home, ...one })), ...away];
   }
 
   /** Looks at the newest round whose windows a keeper must have settled, whatever their feeds did. */
@@ -111,10 +158,20 @@ export class Vitals extends Turns {
     const state = await readLedgerState(deps.contracts, at);
     const { epoch, epochLength, gapLimit, roundLength } = state;
     const look = { deps, state, head, at };
-    const kept = deps.store.keptRound(
-      (head.timestamp - longestHorizon(roster) - gapLimit) / roundLength - 2n,
-    );
-    if (kept !== null && kept.members.length > 0) this.#sample = kept;
+    const periodEnd = (head.timestamp - longestHorizon(roster) - gapLimit) / roundLength - 2n;
+    const round = periodEnd + 1n - (state.sample?.rounds ?? 1n);
+    const rated = await readRatedRound(round, deps.contracts.ledger, state, at);
+    const kept = deps.store.keptRound(typeof rated === "bigint" ? rated : round);
+    if (rated !== "none" && kept !== null && kept.members.length > 0) this.#sample = kept;
+
+    // A late draw may have chosen another round than the one that was looked at.
+    const drawn =
+      this.#sample && (await readRatedRound(this.#sample.round, deps.contracts.ledger, state, at));
+    if (drawn !== "undrawn" && drawn !== this.#sample?.round) {
+      this.#sample = null;
+      this.#unsettled = null;
+    }
+
     const sample = this.#sample;
     const counts = sample !== null && sample.observedAt >= epoch.termStartedAt;
     const [due] = counts ? await readDueWindows([sample], look) : [];

@@ -1,6 +1,11 @@
 import { ZeroAddress } from "ethers";
 import type { BaseContract } from "ethers";
-import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../types/ethers-contracts/index.ts";
+import type {
+  ACLManager,
+  PoolAddressesProvider,
+  PoolInstance,
+  SkillLedger,
+} from "../../types/ethers-contracts/index.ts";
 import { bondSpec } from "./bonds.ts";
 import type { AddressBySymbol, MarketParameters } from "./parameters.ts";
 import type { Call, Plan, Step } from "./plan.ts";
@@ -155,8 +160,16 @@ export const createCore = (plan: Plan, input: MarketInput, terms: TimelockTerms)
   const committee = plan.create("Committee", [registry, bonds, timelock, brake]);
   const oracle = plan.create("RiskOracle", [committee, roundLength, maxAge, timelock]);
   const court = plan.create("EquivocationCourt", [oracle, committee, bonds]);
-  const { gapLimit, epochLength, ...rule } = parameters.ledger;
-  const ledger = plan.create("SkillLedger", [committee, oracle, gapLimit, epochLength, rule]);
+  const { gapLimit, epochLength, sampleRounds = 1, ...rule } = parameters.ledger;
+  const ledgerArguments = [committee, oracle, gapLimit, epochLength, rule];
+  const ledger =
+    sampleRounds === 1
+      ? plan.create("SkillLedger", ledgerArguments)
+      : (plan.create(
+          "SampledSkillLedger",
+          [...ledgerArguments, sampleRounds],
+          "SkillLedger",
+        ) as unknown as SkillLedger);
   const shadowLedger = plan.create("ShadowLedger", [ledger, registry]);
   for (const library of ["StewardActions", "StewardSetup"]) {
     plan.create(library);

@@ -1,5 +1,6 @@
 import { Wallet, ZeroAddress, computeAddress, formatEther } from "ethers";
 import type { SigningKey } from "ethers";
+import { describeMemberRequests } from "./bill.ts";
 import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { askDao } from "./dao-proposal.ts";
@@ -72,6 +73,9 @@ async function showSteps(gate: GateDeployment, open: readonly Step[]): Promise<v
   say(
     `${total.toLocaleString("en")} gas, about ${formatEther(BigInt(total) * price)} of the chain's currency.`,
   );
+
+  say("The nodes spend gas only while there are proposals.");
+  say(await describeMemberRequests(chain, ["member", "proposals"]));
 
   say(
     `Anybody may send these, and gains no role by it. One proposal for the DAO's timelock ${canceller.timelock} then switches the gate on.`,

@@ -19,8 +19,15 @@ import { Plan, callOf, carryOut, openSteps, stepOf } from "./plan.ts";
 import { explainWith } from "./record.ts";
 import { planPrices } from "./test-prices.ts";
 
-/** Puts the market there, and writes the parameters of a Breakwater for it. */
 export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
+  process.stdout.write(await createTestMarket(args, await readParameters("localhost")));
+}
+
+/** Puts the market there, and writes the parameters of a Breakwater for it. Resolves with what to tell the user. */
+export async function createTestMarket(
+  args: InputOf<typeof marketCommand>,
+  parameters: DeploymentParameters,
+): Promise<string> {
   const nodes = args.memberFiles.map(readMember);
   const signers = [...(args.signers ?? []), ...nodes.map(({ signer }) => signer)];
   const members = signers.map((signer) => getAddress(signer.toLowerCase()));
@@ -42,7 +49,6 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
   const wallet = new Wallet(key, provider);
   await fund(provider, wallet.address);
   await ensureCreate2Factory(wallet);
-  const parameters = await readParameters("localhost");
   const plan = new Plan(provider, args.name);
   const sender = createSender(key, chain, explainWith(plan));
   const assets = planDemoAssets(plan, parameters, wallet.address);
@@ -62,9 +68,7 @@ export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, `${JSON.stringify(text, null, 2)}\n`);
   }
-  process.stdout.write(
-    `The market at ${market.providerAddress} is ${owner}'s. ${file} deploys Breakwater on it.\n`,
-  );
+  return `The market at ${market.providerAddress} is ${owner}'s. ${file} deploys Breakwater on it.\n`;
 }
 
 /** What the members' bonds take. A draft of `assess` holds them in USDC. */

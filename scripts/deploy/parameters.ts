@@ -7,6 +7,7 @@ import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { whyUnsupported } from "../../committee/scoring/scores/table.ts";
 import { capsProblems, capsSchema } from "./caps-policy.ts";
+import { listLedgerProblems } from "./ledger-parameters.ts";
 import {
   bps,
   guardianSchema,
@@ -73,6 +74,8 @@ export const parametersSchema = z.strictObject({
     /** Longest silence of a feed within a window; longer, and the window is void. */
     gapLimit: whole(3_600, 604_800),
     epochLength: whole(86_400, 7_776_000),
+    /** One round in so many is rated. Files of earlier releases lack it, and their ledgers rate every round. */
+    sampleRounds: whole(1).optional(),
     /** A member with fewer judged forecasts in an epoch keeps its weight. */
     minEvents: whole(1),
     learningRate: whole(1, 1_000),
@@ -92,6 +95,8 @@ export const parametersSchema = z.strictObject({
   lent: z.array(z.string()).min(1).optional(),
   /** Deploys the deleverager. By scored reserve, the scores between which the trigger for taking it rises. */
   deleverager: z.record(z.string(), z.strictObject({ calmBps: bps, alarmBps: bps })).optional(),
+  /** The scored reserves whose scores the nodes copy into `ScoreHistory`. */
+  history: z.array(z.string()).optional(),
   /** Markets of the kind Peg, by reserve. `feed` prices it in what it is pegged to; default the reserve's own. */
   pegs: z.record(z.string(), z.strictObject({ fallBps: bps, feed: address.optional() })).optional(),
   /** Markets of the kind Liquidity, by reserve: it is dry where less than `freeBps` of it is not lent out. */
@@ -192,6 +197,7 @@ export function* problemsIn(parameters: MarketParameters): Generator<string> {
     if (calmBps >= alarmBps)
       yield `deleverager.${symbol}.calmBps (${calmBps}) is not below alarmBps (${alarmBps}): lower it.`;
   }
+  yield* listLedgerProblems(parameters, scoreNames);
   for (const symbol of parameters.lent ?? [])
     if (reserves[symbol] === undefined)
       yield `lent names ${symbol}, which is no reserve: add it or remove it.`;

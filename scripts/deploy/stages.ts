@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { formatEther } from "ethers";
 import type { Provider } from "ethers";
+import { describeBill } from "./bill.ts";
 import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
@@ -23,7 +24,10 @@ interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" |
   readonly chain: { readonly chainId: number; readonly provider: Provider };
   readonly input: {
     readonly protocol: LendingMarket;
-    readonly parameters: { readonly reserves: Readonly<Record<string, RecordedReserve>> };
+    readonly parameters: {
+      readonly reserves: Readonly<Record<string, RecordedReserve>>;
+      readonly history?: readonly string[] | undefined;
+    };
   };
 }
 
@@ -90,6 +94,9 @@ export const record = async ({
       fromBlock: since,
       ...(multicall !== undefined && { multicall }),
       feeds: input.protocol.feeds,
+      historyMarkets: breakwater.markets
+        .filter(({ symbol }) => input.parameters.history?.includes(symbol))
+        .map(({ marketId }) => marketId),
       ...poolsOf(input, breakwater),
       ...proposalsOf(input, breakwater, since),
       ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
@@ -114,10 +121,11 @@ async function timesUsualGas(
 
 /** @param voted The calls that the DAO's own timelock makes for a canceller. */
 export const showPlan = async (
-  { plan, chain, name, deployer, input, breakwater }: OpenDeployment,
+  deployment: OpenDeployment,
   steps: readonly Step[],
   voted: readonly Step[] = [],
 ) => {
+  const { plan, chain, name, deployer, input, breakwater } = deployment;
   const open = [...steps, ...voted];
   const { admin } = input.protocol;
   const adminName = `${input.protocol.name}'s admin`;
@@ -157,6 +165,7 @@ export const showPlan = async (
   say(
     `${total.toLocaleString("en")} gas, about ${formatEther(BigInt(total) * price)} of the chain's currency.`,
   );
+  for (const sentence of await describeBill(deployment, price)) say(sentence);
 };
 
 /** Writes the proposal where the market's admin or the DAO is next, and names whoever else is. */

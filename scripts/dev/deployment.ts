@@ -7,6 +7,7 @@ import type { HDNodeWallet } from "ethers";
 import { messageOf } from "../../committee/lib/errors.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import { readGovernanceParameters } from "../deploy/governance-parameters.ts";
+import { rateEveryRound } from "../deploy/ledger-parameters.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
 import { openDeployment } from "../deploy/open.ts";
 import type { OpenDeployment } from "../deploy/open.ts";
@@ -88,7 +89,10 @@ export async function deploySuite(
   return openDeployment(PARAMETERS_FILE, site.chain.httpUrl, undefined);
 }
 
-async function editParameters({ feeds }: TestMarket, { token, secondFeeds }: Additions): Promise<void> {
+async function editParameters(
+  { feeds, parameters }: TestMarket,
+  { token, secondFeeds }: Additions,
+): Promise<void> {
   const file = JSON.parse(readFileSync(PARAMETERS_FILE, "utf8")) as {
     readonly reserves: Record<string, object>;
     readonly steward: Record<string, { bands: readonly { readonly enterBps: number }[] }>;
@@ -101,11 +105,20 @@ async function editParameters({ feeds }: TestMarket, { token, secondFeeds }: Add
 
   const governance = { ...(await readGovernanceParameters("demo")), token, treasuryFeed: feeds["WETH"] };
   // Only a vote decides: no key may propose to the timelock, or brake.
-  const edited = { ...file, governance, timelock: { ...file.timelock, proposers: [] }, brake: undefined };
+  const edited = {
+    ...file,
+    governance,
+    ledger: rateEveryRound(parameters.ledger),
+    timelock: { ...file.timelock, proposers: [] },
+    brake: undefined,
+  };
   writeFileSync(PARAMETERS_FILE, `${JSON.stringify(edited, null, 2)}\n`);
 }
 
-async function mintBonds({ chain }: Site, { parameters, tokens, members }: TestMarket): Promise<void> {
+export async function mintBonds(
+  { chain }: Pick<Site, "chain">,
+  { parameters, tokens, members }: TestMarket,
+): Promise<void> {
   const { token: symbol, minimumBond } = parameters.bonds;
   const token = await chain.connection.ethers.getContractAt("DemoToken", tokens[symbol] ?? "");
 

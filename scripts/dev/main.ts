@@ -147,6 +147,8 @@ Ready after ${Math.round(process.uptime())} s. Ctrl-C stops everything.
   Record    ${join(folder, RECORD_FILE)}
   Logs      ${join(folder, "node-*/node.log")}
 
+The ledger rates every round here, so that the tab Record fills quickly. The example deployments rate one round a day.
+
 Funded accounts. Everybody knows their keys, so never use them on another chain.
 
   ${VISITOR.address} has ${VISITOR_VOTES.toLocaleString("en")} votes and a protected loan. The web app offers it.

@@ -15,9 +15,9 @@ import type { TestMarket } from "./deployment.ts";
 /** What can be sold of each collateral before its price falls by two per cent. */
 const DEPTH_USD = 5_000_000;
 /** Calm hours move half as much as the test pool's history. So the scores begin low, and a fall has room to raise them. */
-const QUIET = 0.5;
+export const QUIET = 0.5;
 /** A calm hour closes this share of the way back to a price's level, so that skipping a week liquidates nobody. */
-const PULL = 0.1;
+export const PULL = 0.1;
 
 interface Quote {
   /** The feed that the pool and the nodes read. */

@@ -63,7 +63,7 @@ const DAY = 86_400n;
 const short = (amount: string): string =>
   Number(amount).toLocaleString("en", { maximumSignificantDigits: 2, useGrouping: false });
 
-/** What a member's share of the rounds costs, as the end of a sentence: members take turns to send. */
+/** What a member's share of the rounds costs, as the end of a sentence: members take turns to send. Release 0.6.0 exported it. */
 export async function costOfReports(
   { members, quorum, markets, roundLength }: Roster,
   chainId: number,

@@ -20,7 +20,8 @@ import { membershipProblem, readRoster } from "../../chain/roster.ts";
 import { Mesh } from "../../consensus/network/mesh.ts";
 import { openRpc } from "../open-rpc.ts";
 import { listActionsOfSeat } from "./actions.ts";
-import { beginExamination, costOfReports, moneyOf, say } from "./check.ts";
+import { diagnoseGasBill, diagnoseRequestBill } from "./bill.ts";
+import { beginExamination, moneyOf, say } from "./check.ts";
 import type { Check } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
 import { diagnoseFeeds } from "./feeds.ts";
@@ -73,12 +74,10 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
     await diagnoseFeeds({ config, rpc, model, signer, check }, signal);
   }
   await model?.close();
-  const gasMoney = async (key: Key) => {
-    const need = roster === null ? "" : await costOfReports(roster, chain.chainId, rpc, signal);
-    return moneyOf(key, rpc, signal, need);
-  };
-  if (gas !== null) await check("gas money", () => gasMoney(gas));
+  if (gas !== null) await check("gas money", () => moneyOf(gas, rpc, signal));
   if (roster !== null) {
+    await diagnoseGasBill({ config, rpc, check }, roster, signal);
+    await diagnoseRequestBill({ config, rpc, check }, signal);
     await diagnoseKeeping({ config, rpc, roster, signer, check }, signal);
     await diagnoseHooks({ config, rpc, roster, check }, signal);
     await diagnoseTripwires({ config, rpc, roster, check }, signal);

@@ -8,6 +8,7 @@ import type { ProposalTerms } from "../../proposals/chain/reader.ts";
 import { RULES_HASH } from "../../proposals/rules-hash.ts";
 import { openRpc } from "../open-rpc.ts";
 import { listProposalActions } from "./actions.ts";
+import { diagnoseRequestBill } from "./bill.ts";
 import { beginExamination, moneyOf, say } from "./check.ts";
 import type { Doctor } from "./check.ts";
 import { diagnoseKeys, diagnoseMachine, diagnosePeers } from "./doctor.ts";
@@ -31,6 +32,7 @@ export async function diagnoseGate(config: GateConfig, sendsTestAlert = false): 
     });
     if (gas !== null) await check("gas money", () => moneyOf(gas, rpc, signal));
     await diagnoseSeat({ config, rpc, check }, report, signal);
+    await diagnoseRequestBill({ config, rpc, check }, signal);
     rpc.close();
   }
 

@@ -9,6 +9,7 @@ import { bondAdvice, isBondSafe, readBond } from "../../jobs/ledger/bonds.ts";
 import { longestHorizon } from "../../jobs/ledger/cycle.ts";
 import { OUTCOME, readDigests, readLedgerState, readMarketSet } from "../../jobs/ledger/ledger.ts";
 import { readMirror } from "../../jobs/ledger/mirror.ts";
+import { isDrawOverdue, readRatedRound } from "../../jobs/ledger/sample.ts";
 import { isInShadow } from "../../jobs/ledger/shadow.ts";
 import type { KeepingContracts } from "../../jobs/ledger/types.ts";
 import { committeeAbi, ledgerAbi } from "../../lib/abi.ts";
@@ -87,7 +88,8 @@ async function assertKept(
   at: PinnedReader,
 ): Promise<string> {
   const { ledger, committee, oracle } = contracts;
-  const { epoch, gapLimit, roundLength, configuredVersion } = await readLedgerState(contracts, at);
+  const state = await readLedgerState(contracts, at);
+  const { epoch, gapLimit, roundLength, configuredVersion } = state;
   const horizon = longestHorizon(roster);
   const reportsSince = async (time: bigint) => {
     const start = time > epoch.termStartedAt ? time : epoch.termStartedAt;
@@ -101,7 +103,12 @@ async function assertKept(
   const { length: witnesses } = await readAllLogs(rpc, query, recent.from, head.number, at.signal);
   const { marketsDigest } = await readDigests(contracts, at);
   const settled = (await readMarketSet(contracts, marketsDigest, at)).filter(({ settles }) => settles);
+  const rated = await Promise.all(older.reports.map(({ round }) => readRatedRound(round, ledger, state, at)));
+  const isUndrawn = older.reports.some(
+    ({ round }, index) => rated[index] === "undrawn" && isDrawOverdue(round, state, head.timestamp),
+  );
   const windows = older.reports
+    .filter(({ round }, index) => rated[index] === round)
     .filter(({ configDigest }) => configDigest === roster.configDigest)
     .filter(({ observedAt }) => observedAt + horizon + gapLimit < head.timestamp)
     .flatMap(({ observedAt }) => settled.map((market) => [marketsDigest, market.id, observedAt] as const));
@@ -115,6 +122,8 @@ async function assertKept(
       'the ledger may not move weights: the DAO must grant it WEIGHER_ROLE, or "ledger.address" is wrong',
     epoch.configuredVersion !== configuredVersion &&
       "the committee was configured anew and nothing counts: call closeEpoch, or let a node keep the ledger",
+    isUndrawn &&
+      `no round of a past period was drawn for rating: set "ledger.keep" on one node, and check that the feed ${state.sample?.seedFeed ?? ""} has new prices`,
     unsettled > 0 &&
       `${unsettled} windows are over and not settled: set "ledger.keep" on one node, and give its account gas`,
     witnesses < rounds &&

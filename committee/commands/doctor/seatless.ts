@@ -2,6 +2,7 @@ import type { SeatlessConfig } from "../../config/seatless.ts";
 import { openServer } from "../../lib/http-server.ts";
 import { openRpc, probeMulticall } from "../open-rpc.ts";
 import type { ChainAt } from "../open-rpc.ts";
+import { diagnoseRequestBill } from "./bill.ts";
 import { beginExamination, say } from "./check.ts";
 import type { Check } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
@@ -30,6 +31,7 @@ export async function diagnoseSeatless(config: SeatlessConfig, sendsTestAlert = 
     await diagnoseWatch({ config, rpc, check }, signal);
     const actions = await diagnoseDeleverager({ config, rpc, check, keys: [] }, signal);
     await diagnoseSending({ config, rpc, check }, actions, signal);
+    await diagnoseRequestBill({ config, rpc, check }, signal);
     rpc.close();
   }
 

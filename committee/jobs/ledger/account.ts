@@ -4,6 +4,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { KeptRound } from "../../store/sqlite.ts";
 import { isCountable, OUTCOME, readDueWindows } from "./ledger.ts";
 import type { MarketWindow, RoundWindows } from "./ledger.ts";
+import { findDrawTime, readRatedRound } from "./sample.ts";
 import { bitsOf } from "./types.ts";
 import type { Look } from "./ledger.ts";
 import type { KeepingCall } from "./types.ts";
@@ -21,8 +22,8 @@ const SHOWN_SECONDS = 86_400n;
 
 /**
  * Closes the kept rounds that the ledger has, or will take, nothing more of: counted on every market that turned out,
- * too old, of another term, or never witnessed. Notes the witness of a round where somebody else sent it. Resolves with the
- * oldest rounds that are due, and how many never count since no witness was found in time.
+ * too old, of another term, not drawn, or never witnessed. Notes the witness of a round where somebody else sent it. Resolves with the
+ * oldest rounds that are due, those that wait for their draw, and how many never count since no witness was found in time.
  */
 export async function closeRounds(look: Look) {
   const { state, head, deps } = look;
@@ -42,13 +43,27 @@ export async function closeRounds(look: Look) {
     else if (head.timestamp > latest + SHOWN_SECONDS) close(kept);
     else if (head.timestamp > latest) unwitnessed += 1;
   }
+
+  const drawn = await Promise.all(
+    witnessed.map(({ round }) => readRatedRound(round, deps.contracts.ledger, state, look.at)),
+  );
+  const rated: KeptRound[] = [];
+  const undrawn: bigint[] = [];
+  for (const [index, kept] of witnessed.entries()) {
+    const isRecent = head.timestamp <= findDrawTime(kept.round, state) + state.gapLimit + state.epochLength;
+
+    if (drawn[index] === kept.round) rated.push(kept);
+    else if (drawn[index] === "undrawn" && isRecent) undrawn.push(kept.round);
+    else close(kept);
+  }
+
   const due: DueRound[] = [];
-  for (const round of await readDueWindows(witnessed, look)) {
+  for (const round of await readDueWindows(rated, look)) {
     const batches = await witnessedBatches(round.kept, look);
     if (isFinished(round.windows, batches, look)) close(round.kept);
     else due.push({ ...round, batches });
   }
-  return { due, unwitnessed };
+  return { due, undrawn, unwitnessed };
 }
 
 /** Until the present term has begun, a round may turn out to be of it, and nothing counts. */

@@ -3,7 +3,7 @@ import type { StoredScore } from "../../consensus/oracle.ts";
 import { historyAbi, ledgerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
-import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import { readRoster } from "../../chain/roster.ts";
 import type { Roster } from "../../chain/roster.ts";
 import { readView } from "../../chain/views.ts";
@@ -15,6 +15,7 @@ import { isOpen, readLedgerState } from "./ledger.ts";
 import type { LedgerState, Look } from "./ledger.ts";
 import { isOverdue, lossCalls, readLossFeeds } from "./losses.ts";
 import { readMissed } from "./missed.ts";
+import { isDrawOverdue, planDraws } from "./sample.ts";
 import { settleCalls } from "./settle.ts";
 import type { KeepingCall, KeepingDeps } from "./types.ts";
 
@@ -23,12 +24,12 @@ export type LedgerLag = Awaited<ReturnType<typeof keepLedger>>;
 
 /** Transactions that one cycle sends at most; what is left is the next one's. */
 const TRANSACTIONS = 8;
-/** Jobs that others wait for: windows for a new round of their feed, observations for the outcome of a window. */
-const LEADS_ON: ReadonlySet<KeepingCall["job"]> = new Set(["record-losses", "settle"]);
+/** Jobs that others wait for: windows for their draw and a new round of their feed, observations for the outcome of a window. */
+const LEADS_ON: ReadonlySet<KeepingCall["job"]> = new Set(["record-losses", "draw", "settle"]);
 
 /**
  * One turn of the keeping, in the order in which each step finds what it needs: rounds that were missed, losses of pools,
- * suspensions, walks of windows that are over, observations of settled ones, the end of the epoch, the recording of
+ * draws, suspensions, walks of windows that are over, observations of settled ones, the end of the epoch, the recording of
  * scores. Everything is read anew before each transaction, so that whatever somebody else did meanwhile is not done
  * twice.
  */
@@ -41,21 +42,27 @@ export async function keepLedger(deps: KeepingDeps) {
     const look: Look = { deps, state, head, at };
     const roster = await readRoster(contracts.oracle, contracts.committee, at);
     if (transaction === 1) await readMissed(state, longestHorizon(roster), head, deps);
-    const { due, unwitnessed } = await closeRounds(look);
+    const { due, undrawn, unwitnessed } = await closeRounds(look);
     const lossFeeds = await readLossFeeds(roster.markets, look);
-    const calls = [...lossCalls(lossFeeds, state), ...(await plan(due, roster, look))];
+    const calls = [
+      ...lossCalls(lossFeeds, state),
+      ...(await planDraws(undrawn, look)),
+      ...(await plan(due, roster, look)),
+    ];
     const { outcome, sent, refused } = await deliver(calls, head.timestamp / state.roundLength, deps);
     const isMore = sent.length + refused < calls.length || sent.some(({ job }) => LEADS_ON.has(job));
     if (outcome === "mined" && isMore && transaction < TRANSACTIONS) continue;
-    const unsettled = due
+    const unwalked = due
       .flatMap(({ windows }) => windows)
       .filter((window) => isOpen(window, look) && head.timestamp > window.end + state.gapLimit).length;
+    const unsettled =
+      unwalked + undrawn.filter((round) => isDrawOverdue(round, state, head.timestamp)).length;
     const unrecorded = lossFeeds.filter((feed) => isOverdue(feed, state)).length;
     metrics.set("breakwater_ledger_unsettled", unsettled);
     metrics.set("breakwater_ledger_unwitnessed", unwitnessed);
     metrics.set("breakwater_ledger_unrecorded", unrecorded);
     return {
-      /** Windows over for longer than the gap limit, so that they can be settled whatever the feed does, and are not. */
+      /** Windows over for longer than the gap limit, so that they can be settled whatever the feed does, and are not. A round whose draw is overdue counts as one. */
       unsettled,
       /** Rounds past `maxAge` of which this node knows no witness. */
       unwitnessed,
@@ -81,7 +88,7 @@ async function plan(
     ...(await settleCalls(due, look)),
     ...accountCalls(due, look),
     ...closeEpochCall(state, head, newestRound(stored), ledger),
-    ...(history === null ? [] : await recordCall(history, ids, stored, at)),
+    ...(history === null ? [] : await recordCall(history, ids, stored, look)),
   ];
 }
 
@@ -116,16 +123,18 @@ export function closeEpochCall(
 const RECORD_GAS = 60_000n;
 const GAS_PER_SCORE = 220_000n;
 
-/** One recording of every market whose round is newer than what the history holds. */
+/** One recording of every chosen market whose round is newer than what the history holds. */
 async function recordCall(
   target: Hex,
   marketIds: readonly Hex[],
   stored: readonly StoredScore[],
-  at: PinnedReader,
+  { at, deps: { historyMarkets = marketIds } }: Look,
 ): Promise<readonly KeepingCall[]> {
   const history = historyAbi.at(target);
   const recorded = await Promise.all(marketIds.map((id) => readView(history.latestRound(id), at)));
-  const newer = marketIds.filter((_, index) => (stored[index]?.round ?? 0n) > (recorded[index] ?? 0n));
+  const newer = marketIds.filter(
+    (id, index) => historyMarkets.includes(id) && (stored[index]?.round ?? 0n) > (recorded[index] ?? 0n),
+  );
   if (newer.length === 0) return [];
   const data = historyAbi.at(target).record(newer).data;
   const gas = RECORD_GAS + GAS_PER_SCORE * BigInt(newer.length);

@@ -180,7 +180,7 @@ export class LedgerKeeper extends Turns {
 export function ledgerOf(deps: NodeDeps): Omit<KeepingDeps, "signal"> | null {
   const { ledger, chain } = deps.config;
   if (ledger === undefined) return null;
-  const { address, history = null, maxGas, maxFeedRounds } = ledger;
+  const { address, history = null, historyMarkets, maxGas, maxFeedRounds } = ledger;
   const contracts = { ...chain, ledger: address, history };
-  return { ...deps, contracts, maxGas: BigInt(maxGas), maxFeedRounds };
+  return { ...deps, contracts, maxGas: BigInt(maxGas), maxFeedRounds, historyMarkets };
 }

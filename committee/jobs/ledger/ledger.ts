@@ -1,10 +1,10 @@
 import { AbiCoder, keccak256, toBeHex } from "ethers";
-import { committeeAbi, ledgerAbi, oracleAbi } from "../../lib/abi.ts";
+import { committeeAbi, ledgerAbi, oracleAbi, sampleAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { MARKET_KIND } from "../../chain/roster.ts";
-import { readView } from "../../chain/views.ts";
+import { readOptionalViews, readView, silence } from "../../chain/views.ts";
 import type { KeptRound } from "../../store/sqlite.ts";
 import { bitsOf } from "./types.ts";
 import type { KeepingContracts, KeepingDeps } from "./types.ts";
@@ -27,7 +27,7 @@ export async function readLedgerState(contracts: KeepingContracts, at: PinnedRea
   const ledger = ledgerAbi.at(contracts.ledger);
   const oracle = oracleAbi.at(contracts.oracle);
   const committee = committeeAbi.at(contracts.committee);
-  const [epoch, epochLength, gapLimit, roundLength, maxAge, version, quorum] = await Promise.all([
+  const [epoch, epochLength, gapLimit, roundLength, maxAge, version, quorum, sample] = await Promise.all([
     readView(ledger.epoch(), at),
     readView(ledger.epochLength(), at),
     readView(ledger.gapLimit(), at),
@@ -35,6 +35,7 @@ export async function readLedgerState(contracts: KeepingContracts, at: PinnedRea
     readView(oracle.maxAge(), at),
     readView(committee.configuredVersion(), at),
     readView(committee.quorum(), at),
+    readSample(contracts.ledger, at),
   ]);
   const { index, configuredVersion, startedAt, termStartedAt } = epoch;
   return {
@@ -46,7 +47,21 @@ export async function readLedgerState(contracts: KeepingContracts, at: PinnedRea
     /** Of the committee's present configuration. */
     configuredVersion: Number(version),
     quorum: Number(quorum),
+    ...(sample && { sample }),
   };
+}
+
+/** How many rounds share one rating, and the feed that draws it. Null for a ledger that rates every round. */
+export async function readSample(
+  ledger: Hex,
+  at: PinnedReader,
+): Promise<{ rounds: bigint; seedFeed: Hex } | null> {
+  const sampled = sampleAbi.at(ledger);
+  const [rounds, seedFeed] = await readOptionalViews([sampled.sampleRounds(), sampled.seedFeed()], at);
+  if (rounds === null) return null;
+  if (seedFeed === null) throw silence(sampled.seedFeed());
+
+  return { rounds, seedFeed };
 }
 
 /** A market of a past or present set, as far as the ledger asks. */

@@ -18,6 +18,7 @@ import { abstain } from "../../scoring/scores/kind.ts";
 import { deliver } from "./deliver.ts";
 import { OUTCOME, readDigests, readLedgerState } from "./ledger.ts";
 import type { LedgerState } from "./ledger.ts";
+import { readRatedRound } from "./sample.ts";
 import type { KeepingCall, KeepingDeps } from "./types.ts";
 
 const TYPES = {
@@ -118,7 +119,9 @@ export function createShadow(address: Hex, model: Model, node: NodeDeps) {
       keep({ ...one, open: [] });
       return [];
     }
-    const open = one.open.filter(({ end }) => now <= end + Number(state.epochLength));
+    const rated = await readRatedRound(BigInt(round), deps.contracts.ledger, state, at);
+    const mayCount = rated === "undrawn" || rated === BigInt(round);
+    const open = one.open.filter(({ end }) => mayCount && now <= end + Number(state.epochLength));
     if (open.length < one.open.length) keep({ ...one, open });
     const calls = open.map(async ({ index, id, end }): Promise<Due[]> => {
       if (now <= end) return [];

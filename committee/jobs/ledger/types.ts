@@ -22,13 +22,23 @@ export interface KeepingDeps extends Pick<NodeDeps, Shared | Waiting> {
   readonly maxGas: bigint;
   /** Rounds of a feed that one call walks. */
   readonly maxFeedRounds: number;
+  /** The markets whose scores the history gets; all of them where this is absent. */
+  readonly historyMarkets?: readonly Hex[] | undefined;
 }
 
 /** One permissionless call that should be made, and the most gas that it takes. */
 export interface KeepingCall {
   /** What it is for; a label of the metrics. */
   readonly job:
-    "witness" | "suspend" | "settle" | "account" | "close-epoch" | "record" | "record-losses" | "shadow";
+    | "witness"
+    | "draw"
+    | "suspend"
+    | "settle"
+    | "account"
+    | "close-epoch"
+    | "record"
+    | "record-losses"
+    | "shadow";
   readonly target: Hex;
   readonly data: Hex;
   readonly gas: bigint;

@@ -80,6 +80,19 @@ library FeedWalk {
         _checkInForce(window, round, _successor(feed, round, FeedReader.turnAfter(feed, roundId)));
     }
 
+    /// @notice The first round after a time; reverts while there is none.
+    /// @param roundId The round in force at that time.
+    function firstAfter(
+        address feed,
+        uint256 time,
+        uint80 roundId
+    ) internal view returns (FeedReader.Round memory next) {
+        FeedReader.Round memory round = inForce(feed, time, roundId);
+
+        next = _successor(feed, round, FeedReader.turnAfter(feed, roundId));
+        if (!next.exists()) revert ISkillLedger.FeedBehindWindow(round.id, round.updatedAt, time);
+    }
+
     function _checkStart(Window memory window, FeedReader.Round memory start) private pure {
         if (!start.exists()) revert ISkillLedger.FeedRoundMissing(start.id);
         if (start.updatedAt > window.observedAt) {

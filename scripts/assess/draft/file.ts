@@ -3,6 +3,7 @@ import { z } from "zod";
 import { NEWEST_FORECASTERS } from "../../../committee/scoring/inference/forecasters.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { CapsParameters } from "../../deploy/caps-policy.ts";
+import { rateEveryRound } from "../../deploy/ledger-parameters.ts";
 import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";
 import { guardianSchema, stewardSchema } from "../../deploy/policies.ts";
 import type { GuardianParameters, StewardParameters } from "../../deploy/policies.ts";
@@ -94,7 +95,10 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     brake: brake && getAddress(brake),
     bonds: { ...example.bonds, ...bondsIn(bond, example.bonds) },
     models: example.models,
-    ledger: example.ledger,
+    // The sample is drawn with a price.
+    ledger: choices.some((one) => isIn(one) && one.price.kind !== "none")
+      ? example.ledger
+      : rateEveryRound(example.ledger),
     oracle: example.oracle,
     reserves: section((one) => isListed(one) && reserveOf(one, decided)),
     steward: section((one) => stewardOf(example.steward.WETH, one, quorum)),

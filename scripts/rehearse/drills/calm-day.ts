@@ -2,8 +2,8 @@
 import { formatEther, formatUnits, parseUnits, toQuantity } from "ethers";
 import { count, listed } from "../../assess/words.ts";
 import { startProgress } from "../../command-line/terminal.ts";
+import { estimateCommitteeGas } from "../../deploy/bill.ts";
 import type { OpenDeployment } from "../../deploy/open.ts";
-import type { Clock } from "../../fork/clock.ts";
 import type { System } from "../../fork/system.ts";
 import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
 import { NO_POOL, RUNG_WORDS, withNodes } from "../stage.ts";
@@ -20,16 +20,14 @@ import {
 } from "./hours.ts";
 import type { History } from "./hours.ts";
 
-/** The first ratings fill new storage, so their gas is taken from the last of these hours of the second day. */
-const LATER_HOURS = 3;
 /** In wei. A chain with a lower base fee charges by tips, or is a test chain. */
 const LEAST_BASE_FEE = 100_000n;
 
 interface Costs {
   /** Of the first day. */
   readonly gas: number;
-  /** Of a day on which forecasts are rated too; null if that was not measured. */
-  readonly laterDayGas: number | null;
+  /** Of a day on which forecasts are rated too. */
+  readonly laterDayGas: number;
 }
 
 /** Each block of the fork has one transaction at most. */
@@ -55,38 +53,27 @@ async function countGas({ fork }: System, action: () => Promise<void>): Promise<
   return gas;
 }
 
-/** Resolves with the gas that the nodes have spent on the round, and on the ledger. */
-async function passWholeHour(system: System, clock: Clock) {
-  const ofRound = await countGas(system, () => clock.passHour());
-  const ofLedger = await countGas(system, () => clock.keepLedger());
-
-  return { ofRound, ofLedger };
-}
-
 async function passDay(system: System, deployment: OpenDeployment) {
-  const { horizon, roundLength } = deployment.input.parameters.oracle;
+  const { ratings } = await estimateCommitteeGas(deployment);
+  const ofRatings = Math.round(
+    (ratings * DAY_HOURS * HOUR_S) / deployment.input.parameters.oracle.roundLength,
+  );
   let histories = await beginHistories(system, deployment);
 
   return withNodes(system, "calm-day", async (clock) => {
     const tell = startProgress(DAY_HOURS);
-    let gas = 0;
-    let ofRounds = 0;
 
-    for (let hour = 1; hour <= DAY_HOURS; hour++) {
-      const { ofRound, ofLedger } = await passWholeHour(system, clock);
-      gas += ofRound + ofLedger;
-      ofRounds += ofRound;
+    const gas = await countGas(system, async () => {
+      for (let hour = 1; hour <= DAY_HOURS; hour++) {
+        await clock.passHour();
+        await clock.keepLedger();
 
-      histories = await addHour(system, deployment, histories);
-      tell(DAY_HOURS - hour, `Hour ${hour} of ${DAY_HOURS}`);
-    }
+        histories = await addHour(system, deployment, histories);
+        tell(DAY_HOURS - hour, `Hour ${hour} of ${DAY_HOURS}`);
+      }
+    });
 
-    let laterDayGas: number | null = null;
-    if (horizon <= DAY_HOURS * HOUR_S && roundLength === HOUR_S)
-      for (let hour = 0; hour < LATER_HOURS; hour++)
-        laterDayGas = ofRounds + DAY_HOURS * (await passWholeHour(system, clock)).ofLedger;
-
-    return { histories, costs: { gas, laterDayGas } };
+    return { histories, costs: { gas, laterDayGas: gas + ofRatings } };
   });
 }
 
@@ -114,9 +101,6 @@ function describeCalm(histories: readonly History[]): string {
 
 function describeCosts({ gas, laterDayGas }: Costs, baseFee: bigint): string {
   const first = `This first day cost ${count(gas)} gas`;
-  if (laterDayGas === null)
-    return `${first}. A later day is measured only for hourly rounds and a horizon of up to a day, and it may cost much more.`;
-
   const round = (amount: string): string =>
     Number(amount).toLocaleString("en-US", { maximumSignificantDigits: 2 });
   const later = `${first}. From the second day on, the nodes also rate their forecasts, and a day costs about ${round(String(laterDayGas))} gas.`;
@@ -140,7 +124,7 @@ export async function passCalmDay(system: System): Promise<Findings> {
     failures: [...restrictions, ...histories.flatMap(describeUnscored)],
     notes: [
       "The day repeats the calmest one in the feeds' real history. It follows the real days before the fork, so a stormy week can still raise its scores.",
-      "A later day's ratings are estimated from one of its hours. Gas is counted by Ethereum's rules of Osaka, without tips and without a rollup's fee for data.",
+      "A later day's ratings are estimated, for feeds with a round an hour at most; the plan of deploy uses the real feeds' pace. Gas is counted by Ethereum's rules of Osaka, without tips and without a rollup's fee for data.",
     ],
     table: {
       head: ["asset", "highest score", "LTV"],

@@ -51,6 +51,10 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "An event is settled from all rounds of its feed. Members' weights follow their Brier scores, with a maximum change, a minimum and a maximum; no weight exceeds one third.",
     "`SkillLedger.settle`, `SkillLedger.closeEpoch`; `Committee.adoptWeights`: `WeightTooLarge`",
   ],
+  R13: [
+    "A sampled ledger rates one round of each period. A price that is published after the period's last witness deadline decides which, so no member knows it when signing, and no sender can choose it.",
+    "`SampledSkillLedger.draw`; `SampledSkillLedger.account`: `RoundNotDrawn`",
+  ],
   H1: [
     "A change is at most one step and waits its delay, both measured on what the protocol reports at execution. It never tightens to more than the drift below the DAO's anchor. It never loosens past the anchor or, where somebody else wrote a value, past that value, which may lie any distance above the anchor. A calm score does not take their raise back.",
     "`StewardBounds`: reasons `TooSoon`, `BudgetSpent`, `DriftReached`; `StewardBaselines`: `OutsideValueAdopted`",

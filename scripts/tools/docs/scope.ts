@@ -7,7 +7,7 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
   [
     "core",
     "scores, the committee and its bonds, steward and guardian on Aave",
-    "{RiskOracle,Committee,ModelRegistry,MemberBonds,EquivocationCourt,SkillLedger,CollateralSteward,PauseGuardian,adapters/AaveV3{Collateral,Pause,LendingPause}*}",
+    "{RiskOracle,Committee,ModelRegistry,MemberBonds,EquivocationCourt,SkillLedger,SampledSkillLedger,CollateralSteward,PauseGuardian,adapters/AaveV3{Collateral,Pause,LendingPause}*}",
     "yes",
   ],
   ["caps", "caps that trail usage on Aave", "{TrailingCaps,adapters/AaveV3Cap*}", "with `caps`"],

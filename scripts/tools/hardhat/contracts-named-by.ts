@@ -16,7 +16,7 @@ const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer";
  * runs `npm start` before it compiles anything else, so it fails if that run needs one of them.
  */
 const NOT_DEPLOYED: Readonly<Record<string, RegExp>> = {
-  "scripts/demo/crisis.ts": new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS})$`),
+  "scripts/demo/crisis.ts": new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS}|SkillLedger)$`),
 };
 
 /** The file and everything that it imports from this repository, types included. */

@@ -143,7 +143,7 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     expect(report.verdict).to.match(/guardian\.\w+\.rungs will hardly ever act/);
 
     const { gas, laterDayGas } = drills["calm-day"].figures as Record<"gas" | "laterDayGas", number>;
-    expect(laterDayGas, "ratings are counted").to.be.above(1.5 * gas);
+    expect(laterDayGas, "ratings are counted").to.be.within(1.05 * gas, 2 * gas);
 
     const [ofWeth, ofWbtc] = ["WETH", "WBTC"].map((name) =>
       drills["stuck-feed"].table?.rows.find(([symbol]) => symbol === name)?.join(": "),

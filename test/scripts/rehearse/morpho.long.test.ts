@@ -110,7 +110,7 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
     expect(drills.values.notes?.join()).to.contain("wait 24 hours");
   });
 
-  it("passes on a Vault V2 that lends to markets and through a MetaMorpho vault", async () => {
+  it("passes on a VaultV2 that lends to markets and through a MetaMorpho vault", async () => {
     const prices = await deployPrices();
     const vault = await deployVaultV2(connection, prices.oracles);
     await vault.addRoute(vault.toV1);

@@ -145,6 +145,14 @@ const BONDS: Keys = {
     unit: "seconds",
   },
   "ledger.epochLength": "The time between two updates of the members' weights.",
+  "ledger.sampleRounds": {
+    meaning:
+      "The ledger rates one round out of so many, which it draws afterwards. Without this key it rates every round, at many times the gas.",
+    unit: "rounds",
+    bounds: "1 to the rounds of an epoch",
+  },
+  history:
+    "The scored reserves whose scores the nodes copy into `ScoreHistory`. Name those whose consumers read `RiskParameterFeed`, or earlier rounds of a `ScoreFeed`.",
   "ledger.minEvents": {
     meaning: "A member with fewer rated forecasts in an epoch keeps its weight.",
     unit: "forecasts",

@@ -72,6 +72,8 @@ export const NODE_KEYS: Keys = {
   "ledger.keep":
     "If true, the node also records the pools' losses, settles outcomes, closes epochs, and suspends members without a bond.",
   "ledger.history": "The address of ScoreHistory, in which a node with `keep` records the scores.",
+  "ledger.historyMarkets":
+    "The ids of the markets whose scores are recorded. Without this key, those of all markets are.",
   "ledger.stageMs": "The length of a turn among the nodes with `keep`. Use 0 if there is only one.",
   "ledger.maxGas": "The gas limit of one ledger transaction.",
   "ledger.shadow.address":

@@ -1,0 +1,166 @@
+// What each job costs in a calm round under Osaka's rules, as `npm run bench -- bill` and `-- ledger` measure it.
+import { formatEther, formatUnits } from "ethers";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { decodeRound, latestRoundCall } from "../../chain/feeds/feed.ts";
+import { MARKET_KIND } from "../../chain/roster.ts";
+import type { Market, Roster } from "../../chain/roster.ts";
+import { readMany } from "../../chain/views.ts";
+import type { Config } from "../../config.ts";
+import { isWholePool, readLedgerState } from "../../jobs/ledger/ledger.ts";
+import { feedAbi } from "../../lib/abi.ts";
+import type { Call } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { gasOfRound } from "../gas-account.ts";
+
+export const MONTH_S = 30 * 86_400;
+const HOUR_S = 3_600;
+/** A feed's pace is measured over the longest of these spans that its present aggregator has. */
+const PACE_ROUNDS = [1_000n, 100n, 10n];
+
+const GAS = {
+  draw: 110_000,
+  rating: 130_000,
+  ratedMarket: 75_000,
+  ratedForecast: 4_000,
+  /** Through a Chainlink proxy. */
+  feedRound: 7_500,
+  epoch: 400_000,
+  lossRecord: 250_000,
+  history: 35_000,
+  recordedScore: 92_000,
+  /** The steward's calls for one collateral in an hour. It makes none while a score stays in its band. */
+  hooks: 4_000,
+  witness: 46_000,
+  shadowForecast: 90_000,
+};
+
+export interface Workload {
+  readonly members: number;
+  /** In seconds, like the ledger's times. */
+  readonly roundLength: number;
+  readonly markets: readonly Pick<Market, "kind" | "subject" | "horizonSeconds" | "referenceFeed">[];
+  /** Null where nobody keeps the ledger. */
+  readonly ledger: Readonly<Record<"sampleRounds" | "epochLength" | "gapLimit", number>> | null;
+  /** How many markets have their scores recorded. */
+  readonly recorded: number;
+  readonly hasHooks: boolean;
+}
+
+/** Resolves with null for a revert. */
+type ReadCall = (call: Call) => Promise<Hex | null>;
+
+/** By the name under which a job is shown. */
+export type GasByJob = Readonly<Record<string, number>>;
+
+export type OwnGas = GasByJob & { readonly hooks: number };
+
+export const sumGas = (jobs: GasByJob): number => Object.values(jobs).reduce((sum, gas) => sum + gas, 0);
+
+/** A rating reads every round of its feed. One whose pace cannot be read counts as hourly. */
+async function readFeedPace(feed: Hex, read: ReadCall): Promise<number> {
+  const latest = decodeRound(await read(latestRoundCall(feed)));
+  if (latest === null) return HOUR_S;
+
+  for (const span of PACE_ROUNDS.filter((rounds) => rounds < latest.id)) {
+    const earlier = decodeRound(await read(feedAbi.at(feed).getRoundData(latest.id - span)));
+    if (earlier !== null && earlier.updatedAt < latest.updatedAt)
+      return Number(latest.updatedAt - earlier.updatedAt) / Number(span);
+  }
+
+  return HOUR_S;
+}
+
+async function estimateRatings(
+  { ledger, markets, members, roundLength }: Workload,
+  read: ReadCall,
+): Promise<number> {
+  if (ledger === null) return 0;
+
+  const pools = markets.filter(isWholePool);
+  const priced = markets.filter(({ kind }) => kind === MARKET_KIND.Collateral || kind === MARKET_KIND.Peg);
+  const walks = await Promise.all(
+    priced.map(
+      async ({ horizonSeconds, referenceFeed }) => horizonSeconds / (await readFeedPace(referenceFeed, read)),
+    ),
+  );
+
+  const ofRatedRound =
+    (ledger.sampleRounds > 1 ? GAS.draw : 0) +
+    GAS.rating +
+    (priced.length + pools.length) * (GAS.ratedMarket + members * GAS.ratedForecast) +
+    GAS.feedRound * walks.reduce((sum, rounds) => sum + rounds, 0);
+  const ofLosses = pools.length * GAS.lossRecord * Math.min(1, (2 * roundLength) / ledger.gapLimit);
+
+  return ofRatedRound / ledger.sampleRounds + ofLosses + (GAS.epoch * roundLength) / ledger.epochLength;
+}
+
+const countCollaterals = ({ markets }: Pick<Workload, "markets">): number =>
+  markets.filter(({ kind }) => kind === MARKET_KIND.Collateral).length;
+
+/** The whole committee's gas a round. */
+export async function estimateGas(
+  workload: Workload,
+  read: ReadCall,
+): Promise<Record<"reports" | "ratings" | "history" | "hooks", number>> {
+  const { members, markets, recorded, hasHooks, roundLength } = workload;
+
+  return {
+    reports: Number(gasOfRound(members, markets.length)),
+    ratings: await estimateRatings(workload, read),
+    history: recorded === 0 ? 0 : GAS.history + recorded * GAS.recordedScore,
+    hooks: hasHooks ? (countCollaterals(workload) * GAS.hooks * roundLength) / HOUR_S : 0,
+  };
+}
+
+/** A member's gas a round: its share of the reports, and all of its other jobs, because it cannot know who shares them. */
+export async function estimateOwnGas(
+  { chain, ledger, hooks }: Config,
+  { members, markets, roundLength }: Roster,
+  at: PinnedReader,
+): Promise<OwnGas> {
+  const hasShadow = ledger?.shadow?.model !== undefined;
+  const keeps = ledger?.keep === true;
+  const state =
+    keeps || hasShadow
+      ? await readLedgerState({ ...chain, ledger: ledger.address, history: null }, at)
+      : null;
+  const sampleRounds = Number(state?.sample?.rounds ?? 1n);
+
+  const workload: Workload = {
+    members: members.length,
+    roundLength: Number(roundLength),
+    markets,
+    ledger:
+      keeps && state
+        ? { sampleRounds, epochLength: Number(state.epochLength), gapLimit: Number(state.gapLimit) }
+        : null,
+    recorded: keeps && ledger.history !== undefined ? (ledger.historyMarkets ?? markets).length : 0,
+    hasHooks: hooks !== undefined,
+  };
+  const jobs = await estimateGas(workload, async (call) => (await readMany([call], at))[0] ?? null);
+
+  return {
+    ...jobs,
+    reports: jobs.reports / members.length,
+    "model on trial": hasShadow
+      ? GAS.witness + (countCollaterals(workload) * GAS.shadowForecast) / sampleRounds
+      : 0,
+  };
+}
+
+const toTwoDigits = (value: number | string): string =>
+  Number(value).toLocaleString("en", { maximumSignificantDigits: 2 });
+
+/** A month of these jobs, in words. */
+export function describeMonthlyGas(jobs: GasByJob, roundLength: number, priceWei: bigint): string {
+  const rounds = MONTH_S / roundLength;
+  const toMillions = (gas: number): string => toTwoDigits((gas * rounds) / 1e6);
+
+  const parts = Object.entries(jobs).flatMap(([job, gas]) => (gas === 0 ? [] : `${job} ${toMillions(gas)}`));
+  const cost = formatEther(BigInt(Math.round(sumGas(jobs) * rounds)) * priceWei);
+
+  return `about ${toMillions(sumGas(jobs))} million gas (${parts.join(", ")}), which costs ${toTwoDigits(cost)} of the chain's currency at the present ${toTwoDigits(formatUnits(priceWei, "gwei"))} gwei`;
+}
+
+export const NOT_ESTIMATED =
+  "A crisis, trailing caps, proposals, mirrors and a rollup's fee for data come on top";
