@@ -94,7 +94,9 @@ export class ForkControls {
     }
 
     const factor = 1 + action.percent / 100;
-    const forms = market.listForms(asset).map(({ symbol }) => symbol);
+    const forms = market
+      .listForms(asset)
+      .flatMap((one) => (market.listLinked(asset).includes(one) ? [] : one.symbol));
     const moved = forms.length === 0 ? "" : ` ${listed(forms)} moved with it.`;
 
     return `${await (action.action === "move" ? this.#move(asset, factor) : this.#stick(asset, factor))}${linked}${moved}`;
@@ -104,7 +106,7 @@ export class ForkControls {
     const { market } = this.#system;
 
     for (let hour = 0; hour < MOVE_HOURS; hour++) {
-      market.move([asset, ...market.listForms(asset)], factor ** (1 / MOVE_HOURS));
+      market.move(market.listForms(asset), factor ** (1 / MOVE_HOURS));
       await this.#clock.passHour();
     }
 
@@ -113,11 +115,16 @@ export class ForkControls {
   }
 
   async #stick(asset: Asset, factor: number): Promise<string> {
-    const { market, pool } = this.#system;
+    const { market, pool, deployment } = this.#system;
+    if (!market.canStick(asset))
+      throw new DevError(
+        `The pool prices ${asset.symbol} by a rate to the coin that the models read, so a stuck feed would stay right. Give it a dollar feed of its own in the parameters.`,
+      );
+
     await this.#clock.passHour();
 
     if (!market.isWrong(asset)) market.setWrong(asset, 1);
-    market.move([asset, ...market.listForms(asset)], factor);
+    market.move(market.listForms(asset), factor);
     const stuck = `The pool's feed is stuck, while ${this.#describePrice(asset)}.`;
 
     if (pool === null || !market.hasSecondPrice(asset)) {
@@ -126,13 +133,21 @@ export class ForkControls {
     }
 
     const linked = market.listLinked(asset);
-    const { frozen, tripped } = await awaitFreeze(this.#system, this.#clock, linked);
+    const guarded = linked.filter(({ symbol }) =>
+      deployment?.breakwater.guarded.some((one) => one.symbol === symbol && one.guardian !== null),
+    );
+    const { frozen, tripped } = await awaitFreeze(this.#system, this.#clock, guarded);
     const describeEnd = (one: Asset): string =>
       frozen.has(one)
         ? `${one.symbol} is frozen.`
         : `${one.symbol} stays open. ${tripped.get(one) ?? (one.references.length === 0 ? "It has no reference price." : "No rule has tripped on it.")}`;
 
-    return [stuck, ...linked.map(describeEnd)].join(" ");
+    return [
+      stuck,
+      ...linked.map((one) =>
+        guarded.includes(one) ? describeEnd(one) : `${one.symbol} has no policy of the guardian.`,
+      ),
+    ].join(" ");
   }
 
   #describePrice({ symbol, lever }: Asset): string {

@@ -5,6 +5,7 @@ import { familyOf } from "../assess/symbols.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import type { Fork } from "./chain.ts";
 import { encodePush, sendPushes } from "./feeds.ts";
+import { linkFeeds } from "./links.ts";
 
 /** So many hours of all feeds fit into one transaction. */
 const HOURS_AT_ONCE = 48;
@@ -15,6 +16,8 @@ export interface Feed {
   readonly start: number;
   /** Its real hourly answers before the fork, as far as they were read. */
   readonly closes: readonly (number | null)[];
+  /** Of a rate, such as stETH/ETH: the dollar feed of its quote. */
+  readonly quotedIn?: Feed;
 }
 
 export interface Asset {
@@ -22,8 +25,6 @@ export interface Asset {
   readonly token: Hex;
   /** The feed with which the pool's price is moved; null if there is none. */
   readonly lever: Feed | null;
-  /** Where the lever is a rate, such as DAI/ETH: the feed of the second coin. The lever's level is still in dollars. */
-  readonly quotedIn?: Feed;
   /** All feeds that raise the pool's price of it. */
   readonly drivers: readonly Feed[];
   /** The feed that the models read; null if no score is about its price. */
@@ -68,30 +69,6 @@ function replayCalmestDay(ether: Feed | null): HourlyChange {
   };
 }
 
-/**
- * One price has one level: the pool's feed of an asset, the feed that the models read and its references all report it.
- * Returns what finds the one among them that keeps this level, and by whose history it moves.
- */
-function linkFeeds(assets: readonly Asset[], ether: Feed | null): (feed: Feed) => Feed {
-  const followed = new Map<Feed, Feed>();
-  const findLeader = (feed: Feed): Feed => {
-    const next = followed.get(feed);
-    return next === undefined ? feed : findLeader(next);
-  };
-
-  for (const { scored, lever, references } of assets) {
-    const leaders = [scored, lever, ...references].flatMap((feed) => (feed === null ? [] : findLeader(feed)));
-    const leader =
-      leaders.find((feed) => feed === ether) ??
-      leaders.find(({ closes }) => closes.some(Boolean)) ??
-      leaders[0];
-
-    for (const feed of leaders) if (leader !== undefined && feed !== leader) followed.set(feed, leader);
-  }
-
-  return findLeader;
-}
-
 export class ForkMarket {
   readonly assets: readonly Asset[];
   /** The feed of ether that every model reads; null without a pool. */
@@ -112,7 +89,7 @@ export class ForkMarket {
     pricedAt: number,
   ) {
     this.assets = assets;
-    this.#findLeader = linkFeeds(assets, ether);
+    this.#findLeader = linkFeeds(feeds, assets, ether);
     this.ether = ether;
     this.#fork = fork;
     this.#feeds = feeds;
@@ -124,21 +101,27 @@ export class ForkMarket {
     return this.#pricedAt;
   }
 
-  /** The market's price of a feed, as a multiple of that at the fork. */
+  /** The dollar price of a feed's coin, as a multiple of that at the fork. */
   levelOf(feed: Feed): number {
-    return this.#quoteOf(this.#findLeader(feed)).level;
+    const leader = this.#findLeader(feed);
+
+    return this.#quoteOf(leader).level * (leader.quotedIn ? this.levelOf(leader.quotedIn) : 1);
   }
 
   /** What the feed's next round reports. */
   answerOf(feed: Feed): bigint {
-    const level = this.#quoteOf(feed).wrongLevel ?? this.levelOf(feed);
-    const quotedIn = this.assets.find(({ lever }) => lever === feed)?.quotedIn;
-
-    return BigInt(Math.max(1, Math.round((feed.start * level) / (quotedIn ? this.levelOf(quotedIn) : 1))));
+    return BigInt(
+      Math.max(1, Math.round(feed.start * (this.#quoteOf(feed).wrongLevel ?? this.#ratioOf(feed)))),
+    );
   }
 
   isWrong({ lever }: Asset): boolean {
     return lever !== null && this.#quoteOf(lever).wrongLevel !== null;
+  }
+
+  /** False for a rate to the coin whose price the models read: that rate never moves, so it is right even when stuck. */
+  canStick({ lever }: Asset): boolean {
+    return lever?.quotedIn === undefined || this.#findLeader(lever) !== this.#findLeader(lever.quotedIn);
   }
 
   /** The asset, and all others whose price in the pool moves with it. */
@@ -154,29 +137,31 @@ export class ForkMarket {
     );
   }
 
-  /** Other forms of the same coin, such as staked ether, whose feeds do not build on this asset's. */
+  /** The asset, and if it has the price of ether or bitcoin themselves, all their other forms, such as staked ether. */
   listForms(asset: Asset): readonly Asset[] {
-    const { follows, pricedBy } = familyOf(asset.symbol) ?? {};
-    if (follows === undefined || follows === DOLLAR || pricedBy !== undefined) return [];
+    const leader = asset.lever && this.#findLeader(asset.lever);
+    const { follows, pricedBy } = familyOf(leader === this.ether ? "ETH" : asset.symbol) ?? {};
+    if (follows === undefined || follows === DOLLAR || pricedBy !== undefined) return [asset];
 
-    const linked = this.listLinked(asset);
     return this.assets.filter(
-      (one) => one.lever !== null && !linked.includes(one) && familyOf(one.symbol)?.follows === follows,
+      (one) => one === asset || (one.lever !== null && familyOf(one.symbol)?.follows === follows),
     );
   }
 
-  /** The feeds show the move with their next round. */
+  /** Multiplies the dollar price of each asset once. The feeds show the move with their next round. */
   move(assets: readonly Asset[], factor: number): void {
-    const leaders = assets.flatMap(({ lever }) => (lever === null ? [] : this.#findLeader(lever)));
+    const leaders = new Set(assets.flatMap(({ lever }) => (lever === null ? [] : this.#findLeader(lever))));
 
-    for (const leader of new Set(leaders)) this.#multiply(leader, factor);
+    for (const leader of leaders)
+      if (leader.quotedIn === undefined || !leaders.has(this.#findLeader(leader.quotedIn)))
+        this.#multiply(leader, factor);
   }
 
   /** From its next round on, the pool's feed repeats this multiple of the present price. Null mends it. */
   setWrong({ lever }: Asset, factor: number | null): void {
     if (lever === null) return;
 
-    const wrongLevel = factor === null ? null : this.levelOf(lever) * factor;
+    const wrongLevel = factor === null ? null : this.#ratioOf(lever) * factor;
     this.#quotes.set(lever, { ...this.#quoteOf(lever), wrongLevel });
   }
 
@@ -229,6 +214,11 @@ export class ForkMarket {
     // Blocks that were mined in bulk may be later than the hours that they skipped.
     await this.#fork.setNextTime(Math.max(this.#pricedAt, await this.#fork.now()));
     await sendPushes(this.#fork, pushes);
+  }
+
+  /** The feed's right answer, as a multiple of that at the fork. */
+  #ratioOf(feed: Feed): number {
+    return this.levelOf(feed) / (feed.quotedIn ? this.levelOf(feed.quotedIn) : 1);
   }
 
   #quoteOf(feed: Feed): Quote {

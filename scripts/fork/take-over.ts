@@ -8,6 +8,8 @@ import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { ask } from "../../committee/pool/gauge.ts";
 import { candidatesOf } from "../assess/chain/history.ts";
+import { PAIR } from "../assess/chain/oracles.ts";
+import type { Leg } from "../assess/chain/oracles.ts";
 import { watchPool } from "../assess/chain/tripwires.ts";
 import { openChain } from "../command-line/chain.ts";
 import { startProgress } from "../command-line/terminal.ts";
@@ -16,6 +18,7 @@ import type { OpenDeployment } from "../deploy/open.ts";
 import { DevError } from "../dev/ports.ts";
 import type { Fork } from "./chain.ts";
 import { copyFeed, encodePush, placeFeed } from "./feeds.ts";
+import { addQuotes, chooseLever } from "./links.ts";
 import type { ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
 import type { Asset, Feed } from "./market.ts";
@@ -91,25 +94,39 @@ function findPanel(
 }
 
 /** Reads each feed from the source, in batches, unless only the fork has it. */
-async function replaceFeeds(fork: Fork, addresses: readonly Hex[], moving: ReadonlySet<Hex>, now: number) {
+async function replaceFeeds(
+  fork: Fork,
+  addresses: readonly Hex[],
+  scored: ReadonlySet<Hex>,
+  known: readonly Leg[],
+) {
   const server = await serveRpc(toRpcSource(fork.source.request.bind(fork.source)), 0);
   const { at: ofSource } = await (await openChain(`http://127.0.0.1:${server.port}`, undefined)).pin();
   const { at: ofFork } = await fork.reader.pin();
   const tell = startProgress(addresses.length);
-  const feeds = new Map<Hex, Feed>();
+  const feeds: Feed[] = [];
+  const legs = [...known];
 
   for (const [place, address] of addresses.entries()) {
     const isOfSource = (await fork.source.request("eth_getCode", [address])) !== "0x";
-    const copy = await copyFeed(address, moving.has(address), now, isOfSource ? ofSource : ofFork);
+    // A feed moves by its own history, and the pool may read another one than the models.
+    const isMoving =
+      scored.has(address) || known.some(({ feed, quote }) => feed === address && quote === "USD");
+    const copy = await copyFeed(address, isMoving, fork.source.block.time, isOfSource ? ofSource : ofFork);
     tell(addresses.length - place, "Reading the feeds' history");
     if (copy === null) continue;
 
     await placeFeed(fork, address, copy);
-    feeds.set(address, { address, start: Number(copy.rounds.at(-1)?.answer), closes: copy.closes });
+    feeds.push({ address, start: Number(copy.rounds.at(-1)?.answer), closes: copy.closes });
+
+    // A peg can be scored by a rate that the pool does not read.
+    const [, base, quote] = PAIR.exec(copy.description) ?? [];
+    if (base !== undefined && quote !== undefined && !/USD$/i.test(copy.description))
+      legs.push({ feed: address, base, quote: quote.toUpperCase() });
   }
 
   await server.close();
-  return feeds;
+  return new Map(addQuotes(feeds, legs).map((feed) => [feed.address, feed]));
 }
 
 /** The pool's price of each asset, after a call that is then taken back. */
@@ -203,19 +220,6 @@ async function placeStandIn(fork: Fork, { token, exchanges }: Candidate, watcher
   return { address, start, closes: [] };
 }
 
-/** An asset that is priced through ether moves with ether, unless the models read a price of its own. Its rate then carries that. */
-function chooseLever(
-  drivers: readonly Feed[],
-  scored: Feed | null,
-  inDollars: ReadonlySet<Hex>,
-): Pick<Asset, "lever" | "quotedIn"> {
-  if (scored !== null && drivers.includes(scored)) return { lever: scored };
-
-  const base = drivers.find(({ address }) => inDollars.has(address));
-  const rate = drivers.find(({ address }) => !inDollars.has(address));
-  return scored && base && rate ? { lever: rate, quotedIn: base } : { lever: base ?? rate ?? null };
-}
-
 /** @param pool Null if Breakwater has no reader of it. Its price is then taken to move with the feed that is scored. */
 export async function takeOverFeeds(
   fork: Fork,
@@ -234,11 +238,12 @@ export async function takeOverFeeds(
   const now = await fork.now();
   const addresses = [...new Set([...primary, ...candidates.flatMap(({ secondFeeds }) => secondFeeds)])];
 
-  // A feed moves by its own history, and the pool may read another one than the models.
-  const inDollars =
-    pool?.known.flatMap(({ oracle }) => oracle.legs).filter(({ quote }) => quote === "USD") ?? [];
-  const moving = new Set([...scored, ...inDollars.map(({ feed }) => feed)]);
-  const feeds = await replaceFeeds(fork, addresses, moving, fork.source.block.time);
+  const legs: readonly Leg[] = [
+    { feed: panel.WETH, base: "ETH", quote: "USD" },
+    ...(pool?.known.flatMap(({ oracle }) => oracle.legs) ?? []),
+    { feed: panel.WBTC, base: "BTC", quote: "USD" },
+  ];
+  const feeds = await replaceFeeds(fork, addresses, scored, legs);
 
   await fork.mineAt((await fork.now()) + 1);
   if (pool && pricesBefore)
@@ -265,7 +270,7 @@ export async function takeOverFeeds(
       ...working.flatMap((address) => feeds.get(address) ?? []),
       ...(standIn ? [standIn] : []),
     ];
-    assets.push({ symbol, token, drivers, scored: own, references, ...chooseLever(drivers, own, moving) });
+    assets.push({ symbol, token, drivers, scored: own, references, lever: chooseLever(drivers, own) });
   }
 
   return {

@@ -1,7 +1,7 @@
 // The report as one page that needs no other file, runs no script and asks no host.
 import { STYLE, element, escaped, tableOf } from "../assess/html.ts";
 import { FAINT, line, svg, text } from "../command-line/svg.ts";
-import { RUNG_WORDS } from "./stage.ts";
+import { NO_READER, RUNG_WORDS } from "./stage.ts";
 import type { Course, DrillReport, Outcome, Report } from "./types.ts";
 import { LIMITS, describeSubject, listPrefaces } from "./verdict.ts";
 
@@ -114,7 +114,11 @@ function toSection({
 
 export function toHtml(report: Report): string {
   const { outcome, verdict, drills, warnings } = report;
-  const caveats = [...warnings, ...drills.flatMap((drill) => drill.caveats ?? [])];
+  const caveats = [
+    ...warnings,
+    ...report.gaps,
+    ...drills.flatMap((drill) => (drill.summary.includes(NO_READER) ? drill.summary : (drill.caveats ?? []))),
+  ];
   const prefaces = listPrefaces(report).map(
     ({ title, points }) => `<section class="flagged">${element("h2", title)}${toList(points)}</section>`,
   );

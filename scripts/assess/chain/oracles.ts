@@ -21,7 +21,7 @@ const rateGettersAbi = new Abi([
 ]);
 
 /** How a feed describes itself: "ETH / USD". */
-const PAIR = /([\w.+]{1,24})\s*\/\s*(\w{1,12})/;
+export const PAIR = /([\w.+]{1,24})\s*\/\s*(\w{1,12})/;
 
 /** A feed with rounds that gives the price of `base` in `quote`. */
 export interface Leg {

@@ -66,7 +66,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
   const [address, { chainId }, { block, at }] = [lowerHex(options.pool ?? ""), chain, await chain.pin()];
   if (!(await hasCode(chain.rpc, address, "latest", chain.signal)))
     throw new AssessError(`There is no contract at ${address} on chain ${chainId}: check --pool and --rpc.`);
-  const market = await readAnyMarket(address, at, chain);
+  const market = await readAnyMarket(address, at, chain, options.feed);
   const { pool, admin, reserves } = market;
   if (options.caps && market.protocol !== "aave")
     throw new AssessError(

@@ -4,6 +4,7 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import type { ProtocolName } from "../../../committee/pool/protocols.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import type { KnownPool } from "../chain/protocol.ts";
+import type { AssessOptions } from "../command.ts";
 import type { Reserve } from "./reserves.ts";
 
 export interface Market {
@@ -21,9 +22,13 @@ export interface Market {
   readonly ceiling: "freeze" | "pause";
 }
 
+/** What `--feed` has named. */
+export type NamedFeeds = AssessOptions["feed"];
+
 export type ReadMarket = (
   pool: Hex,
   found: KnownPool,
   at: PinnedReader,
   chain: Chain,
+  named: NamedFeeds,
 ) => Promise<Omit<Market, "pool" | "protocol">>;

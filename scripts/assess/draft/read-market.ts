@@ -7,7 +7,7 @@ import { addressAt } from "../../../committee/pool/gauge.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { requirePool } from "../chain/protocol.ts";
 import { AssessError } from "../subject.ts";
-import type { Market, ReadMarket } from "./market.ts";
+import type { Market, NamedFeeds, ReadMarket } from "./market.ts";
 import { readCometMarket } from "./protocols/comet.ts";
 import { readCompoundV2Market } from "./protocols/compound-v2.ts";
 import { readMorphoMarket } from "./protocols/morpho.ts";
@@ -38,7 +38,12 @@ const READERS: Readonly<Partial<Record<string, ReadMarket>>> = {
 const resolvePool = async (address: Hex, at: PinnedReader): Promise<Hex> =>
   (await addressAt(providerAbi.at(address).getPool(), at)) ?? address;
 
-export async function readAnyMarket(address: Hex, at: PinnedReader, chain: Chain): Promise<Market> {
+export async function readAnyMarket(
+  address: Hex,
+  at: PinnedReader,
+  chain: Chain,
+  named: NamedFeeds = [],
+): Promise<Market> {
   const pool = await resolvePool(address, at);
   const found = await requirePool(pool, at);
 
@@ -48,5 +53,5 @@ export async function readAnyMarket(address: Hex, at: PinnedReader, chain: Chain
       `--parameters cannot draft for a ${found.title}: draft each asset with --bands, as docs/your-own-market.md shows.`,
     );
 
-  return { pool, protocol: found.protocol, ...(await read(pool, found, at, chain)) };
+  return { pool, protocol: found.protocol, ...(await read(pool, found, at, chain, named)) };
 }

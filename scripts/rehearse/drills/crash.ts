@@ -200,7 +200,11 @@ async function listFalseAlarms(
 function describeStillPrices({ market }: System, histories: readonly History[]): readonly string[] {
   const still = market.assets
     .filter(({ symbol }) => histories.some((one) => one.market.symbol === symbol))
-    .filter(({ drivers }) => drivers.every((feed) => market.levelOf(feed) === 1))
+    .filter(
+      (asset) =>
+        asset.drivers.every((feed) => market.levelOf(feed) === 1) ||
+        (asset.drivers.length === 1 && !market.canStick(asset)),
+    )
     .map(({ symbol }) => symbol);
 
   return still.length === 0

@@ -155,6 +155,8 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
   const frozen: string[] = [];
 
   for (const asset of market.assets.filter(({ token, lever }) => guarded.has(token) && lever !== null)) {
+    if (fault === STUCK && !market.canStick(asset)) continue;
+
     if ((await readRung(system, asset)) < FREEZE) open.push(asset);
     else frozen.push(asset.symbol);
   }
@@ -176,7 +178,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
       ...(frozen.length === 0
         ? []
         : [`These assets were frozen already, and were not tried: ${listed(frozen, Infinity)}.`]),
-      "Only assets that have a guardian's policy, and whose price the fork can move, are tried, and of a price that rests on several feeds only one. Assets with one feed go wrong together, and on the fork each of their orders takes a block.",
+      "Only assets that have a guardian's policy, and whose price the fork can move, are tried, and of a price that rests on several feeds only one. A rate to the coin that the models read cannot be stuck. Assets with one feed go wrong together, and on the fork each of their orders takes a block.",
       "On the fork every rule orders a freeze. On a real chain each member chooses that in node.json, and a rule only alerts by default. A feed stands in for an asset's exchanges, and no reference price lags, so the blocks are a best case.",
       "The collateral was supplied before the price went wrong, and borrows outside e-modes. It is not measured where a supply cap is full, where the fork cannot make the token, or where the pool refused a small loan against it.",
       ...(pool.found.protocol === "morpho" ? [VAULT_NOTE] : []),

@@ -1,8 +1,10 @@
+import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Fork } from "../../../scripts/fork/chain.ts";
+import { addQuotes, chooseLever } from "../../../scripts/fork/links.ts";
 import { ForkMarket } from "../../../scripts/fork/market.ts";
-import type { Feed } from "../../../scripts/fork/market.ts";
+import type { Asset, Feed } from "../../../scripts/fork/market.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 
@@ -14,66 +16,99 @@ const FORK = {
   sendAs: ignore,
 } as unknown as Fork;
 
-/** Two coins with three feeds each. Each asset takes any of its coin's feeds for each job, and some are priced through a rate. */
+const STAKED = ["wstETH", "weETH"];
+const SYMBOLS = ["WETH", ...STAKED, "LINK"];
+
+/** Each asset is priced, scored and watched in any of the ways of real pools. Every second pool counts in ether. */
 function aMarket(seed: number) {
   const random = createRandom(seed);
   const pick = <Item>(items: readonly Item[]): Item =>
     items[Math.floor(1e6 * Math.abs(random.normal())) % items.length]!;
 
-  const feeds = Array.from({ length: 12 }, (_, place): Feed => ({
-    address: lowerHex(toBeHex(place + 1, 20)),
-    start: 1e18,
-    closes: [],
-  }));
-  const coins = [feeds.slice(0, 3), feeds.slice(3, 6)];
-  const rates = feeds.slice(6);
-
-  const assets = rates.map((rate, place) => {
-    const own = coins[place % 2]!;
-    const base = pick(own);
-    const quotedIn = pick(coins.flat());
-    const priced = pick([
-      { lever: base, drivers: [base] },
-      { lever: base, drivers: [rate, base] },
-      { lever: rate, quotedIn, drivers: [rate, quotedIn] },
-    ]);
-
-    return {
-      symbol: `T${place}`,
-      token: rate.address,
-      ...priced,
-      scored: pick(own),
-      references: [pick(own)],
-    };
+  const names = [
+    "ETH/USD",
+    "ETH/USD/pool",
+    ...SYMBOLS.flatMap((one) => [`${one}/USD`, `${one}/USD/second`, `${one}/ETH`]),
+  ];
+  const legs = names.map((name, place) => {
+    const [base = "", quote = ""] = name.split("/");
+    return { feed: lowerHex(toBeHex(place + 1, 20)), base, quote };
   });
+  const plain = legs.map(({ feed }, place) => ({
+    address: feed,
+    start: 1e18,
+    closes: /(USD|pool)$/.test(names[place]!) ? [1] : [],
+  }));
+  const feeds = addQuotes(plain, legs);
+  const feedOf = (name: string): Feed => feeds[names.indexOf(name)]!;
 
-  const change = (feed: Feed): number => (rates.includes(feed) ? 1 : Math.exp(0.1 * random.normal()));
-  return { market: new ForkMarket(FORK, feeds, assets, feeds[0]!, 0), pick, change };
+  const countsInEther = seed % 2 === 0;
+  const ether = feedOf("ETH/USD");
+  const poolsEther = pick([ether, feedOf("ETH/USD/pool")]);
+
+  const assets = SYMBOLS.slice(countsInEther ? 1 : 0).map((symbol): Asset => {
+    const own = feedOf(`${symbol}/USD`);
+    const rate = feedOf(`${symbol}/ETH`);
+    const inDollars =
+      symbol === "WETH" ? [poolsEther] : pick([[own], [rate, poolsEther], [poolsEther, rate]]);
+    const drivers = countsInEther ? [rate] : inDollars;
+    const scored =
+      symbol === "WETH" ? ether : pick(STAKED.includes(symbol) ? [own, ether, rate, null] : [own]);
+    const references = [feedOf(`${symbol}/USD/second`)];
+
+    return { symbol, token: own.address, drivers, scored, references, lever: chooseLever(drivers, scored) };
+  });
+  const market = new ForkMarket(FORK, feeds, assets, ether, 0);
+
+  const multiply = (some: readonly Feed[]): number =>
+    some.reduce((price, feed) => (price * Number(market.answerOf(feed))) / feed.start, 1);
+
+  return {
+    market,
+    pick,
+    multiply,
+    change: (feed: Feed): number => (feed.closes.length === 0 ? 1 : Math.exp(0.1 * random.normal())),
+    /** The pool's prices in dollars. */
+    readPrices: (): number[] =>
+      assets.map(({ drivers }) => multiply(countsInEther ? [...drivers, ether] : drivers)),
+  };
 }
 
 describe("The prices of a fork", () => {
-  it("keep all feeds of an asset together, through any hours and moves, and leave other coins alone", async () => {
+  it("move an asset once, keep its references with it, take staked ether along with ether, and leave other coins alone", async () => {
     for (let seed = 1; seed <= 100; seed++) {
-      const { market, pick, change } = aMarket(seed);
-      const readPrices = (): number[] =>
-        market.assets.map(({ drivers }) =>
-          drivers.reduce((price, feed) => (price * Number(market.answerOf(feed))) / feed.start, 1),
-        );
+      const { market, pick, change, multiply, readPrices } = aMarket(seed);
 
       for (let hour = 1; hour <= 3; hour++) {
         await market.passTo(3_600 * hour, change);
         const before = readPrices();
-        const moved = pick([...before.keys()]);
-        market.move([market.assets[moved]!], 0.8);
+        const moved = pick(market.assets);
+        market.move(market.listForms(moved), 0.8);
 
-        const after = readPrices();
-        expectNearly(after[moved], 0.8 * before[moved]!, 1e-9, `seed ${seed}`);
-        expectNearly(after[(moved + 1) % 6], before[(moved + 1) % 6]!, 1e-9, `seed ${seed}`);
+        for (const [place, asset] of market.assets.entries()) {
+          const follows = asset === moved || (moved.scored === market.ether && asset.symbol !== "LINK");
+          const price = readPrices()[place]!;
 
-        for (const [place, { scored, references }] of market.assets.entries())
-          for (const feed of [scored!, ...references])
-            expectNearly(market.levelOf(feed), after[place]!, 1e-9, `seed ${seed}`);
+          expectNearly(price / before[place]!, follows ? 0.8 : 1, 1e-9, `${asset.symbol}, seed ${seed}`);
+          expectNearly(multiply(asset.references), price, 1e-9, `${asset.symbol}, seed ${seed}`);
+        }
       }
+    }
+  });
+
+  it("hold a stuck feed's answer, and say where sticking it would leave the pool's price right", async () => {
+    for (let seed = 1; seed <= 100; seed++) {
+      const { market, pick, change, multiply, readPrices } = aMarket(seed);
+      const asset = pick(market.assets);
+      const answer = market.answerOf(asset.lever!);
+
+      market.setWrong(asset, 1);
+      market.move(market.listForms(asset), 0.5);
+      const overpricing = readPrices()[market.assets.indexOf(asset)]! / multiply(asset.references);
+      expectNearly(overpricing, market.canStick(asset) ? 2 : 1, 1e-9, `seed ${seed}`);
+
+      await market.passTo(3_600, change);
+      expect(market.answerOf(asset.lever!), `seed ${seed}`).to.equal(answer);
     }
   });
 });

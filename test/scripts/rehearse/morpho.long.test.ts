@@ -110,6 +110,37 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
     expect(drills.values.notes?.join()).to.contain("wait 24 hours");
   });
 
+  it("invents no depeg in the crash of a vault that lends ether, and does not claim to have stuck its rate", async () => {
+    const prices = await deployPrices();
+    const rate = await deployFeed(connection, "wstETH", 1n, "ETH");
+    const unit = await deployFeed(connection, "ETH", 1n, "ETH");
+    const oracle = await ethers.deployContract("MorphoFeedOracleDouble", [rate, 18, unit, 6]);
+    const ofLink = await ethers.deployContract("MorphoFeedOracleDouble", [
+      prices.feeds.LINK,
+      18,
+      prices.feeds.WETH,
+      6,
+    ]);
+    const oracles = { wstETH: await oracle.getAddress(), LINK: await ofLink.getAddress() };
+    const vault = await deployMetaMorpho(connection, ZeroAddress, oracles, "WETH");
+    await vault.addIdleMarket(10_000_000n * USDC);
+    await vault.deposit(10_000n * USDC);
+    await vault.borrow(await ethers.provider.getSigner(5), { market: vault.steth, held: 100n, owed: 70n });
+
+    const { WETH } = prices.feeds;
+    const chosen = ["crash", "tripled-price", "stuck-feed"] as const;
+    const { drills, passed, failures } = await rehearse(vault.address, prices, chosen, {
+      ETH: WETH,
+      WETH,
+      wstETH: WETH,
+    });
+
+    expect(failures).to.deep.equal([]);
+    expect(passed).to.deep.equal(chosen);
+    expect(readBorrowable(drills["stuck-feed"])).to.have.keys("LINK");
+    expect(drills.crash.caveats?.join()).to.contain("the fall of wstETH: the pool's own price did not move");
+  });
+
   it("passes on a VaultV2 that lends to markets and through a MetaMorpho vault", async () => {
     const prices = await deployPrices();
     const vault = await deployVaultV2(connection, prices.oracles);

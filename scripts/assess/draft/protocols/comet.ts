@@ -26,7 +26,7 @@ const ABI = new Abi([
 /** ERC-1967. */
 const ADMIN_SLOT = toBeHex(BigInt(hashOfText("eip1967.proxy.admin")) - 1n, 32);
 
-export const readCometMarket: ReadMarket = async (pool, found, at, chain) => {
+export const readCometMarket: ReadMarket = async (pool, found, at, chain, named) => {
   const configurator = await findConfigurator(pool, at, chain);
   const adminWord = await chain.rpc.send("eth_getStorageAt", [pool, ADMIN_SLOT, "latest"], chain.signal);
   const [admin, pauseGuardian] = await readViews(
@@ -53,7 +53,7 @@ export const readCometMarket: ReadMarket = async (pool, found, at, chain) => {
     proxyAdmin: getAddress(dataSlice(adminWord as string, 12)),
     pauseGuardian: getAddress(pauseGuardian),
   };
-  const plain = await listPlainReserves(found, at);
+  const plain = await listPlainReserves(found, at, named);
 
   return {
     admin,

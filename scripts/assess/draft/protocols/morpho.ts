@@ -17,10 +17,10 @@ const LARGEST_CAP_TOKENS = 1e12;
 /** The bands cut a cap to four different whole numbers. */
 const SMALLEST_CAP_TOKENS = 100;
 
-export const readMorphoMarket: ReadMarket = async (pool, found, at) => {
+export const readMorphoMarket: ReadMarket = async (pool, found, at, _chain, named) => {
   const { version, markets = [], inner = [], morpho = pool } = (await readVault(pool, at)) ?? {};
   const its = vaultAbi.at(pool);
-  const plain = await listPlainReserves(found, at);
+  const plain = await listPlainReserves(found, at, named);
   const lentUnit = 10 ** (plain[0]?.decimals ?? 0);
 
   const readCap = async ({ id, collateral }: VaultMarket): Promise<bigint> =>

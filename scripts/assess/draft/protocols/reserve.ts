@@ -1,5 +1,6 @@
 // What the reserves of all protocols but Aave have in common.
 import type { PinnedReader } from "../../../../committee/chain/chain-reader.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { tokenAbi } from "../../../../committee/lib/token.ts";
 import { answerAt, ask, numberOf, openFeed, unitOf } from "../../../../committee/pool/gauge.ts";
@@ -7,29 +8,41 @@ import type { Gauge } from "../../../../committee/pool/gauge.ts";
 import { DOLLAR } from "../../../../committee/scoring/scores/pool/types.ts";
 import { readListings } from "../../chain/protocol.ts";
 import type { Known, KnownPool } from "../../chain/protocol.ts";
+import { AssessError } from "../../subject.ts";
 import { linkOf } from "../../symbols.ts";
+import type { NamedFeeds } from "../market.ts";
 import type { Reserve } from "../reserves.ts";
 
 const readGauge = async (gauge: Gauge, at: PinnedReader): Promise<number> =>
   gauge.read(await ask([gauge.calls], at));
 
-/** NaN where no feed says, and the asset is no dollar coin. */
-async function readLentUsd({ oracle, symbol }: Known, at: PinnedReader): Promise<number> {
-  const leg = oracle.legs.find(({ quote }) => quote === "USD");
-  if (leg !== undefined) return readGauge(await openFeed(leg.feed, at), at);
+async function readLentUsd({ oracle, symbol }: Known, at: PinnedReader, named: NamedFeeds): Promise<number> {
+  const feed =
+    named.findLast(({ asset }) => asset?.toLowerCase() === symbol.toLowerCase())?.value ??
+    oracle.legs.find(({ quote }) => quote === "USD")?.feed;
+  if (feed !== undefined) return readGauge(await openFeed(lowerHex(feed), at), at);
+  if (linkOf(symbol, undefined).follows === DOLLAR) return 1;
 
-  return linkOf(symbol, undefined).follows === DOLLAR ? 1 : NaN;
+  throw new AssessError(
+    `The pool counts in ${symbol}, and reads no price of it in dollars: add --feed ${symbol}=ADDRESS.`,
+  );
 }
 
 /** Each asset of a pool with its price, as a reserve that is neither collateral nor lent. */
-export async function listPlainReserves(found: KnownPool, at: PinnedReader): Promise<readonly Reserve[]> {
+export async function listPlainReserves(
+  found: KnownPool,
+  at: PinnedReader,
+  named: NamedFeeds = [],
+): Promise<readonly Reserve[]> {
   const known = await readListings(found, at);
   const prices = await Promise.all(found.assets.map(({ price }) => readGauge(price, at)));
 
   // A pool that lends one asset lists it first, and may count in it.
   const [first] = known;
   const usdPerUnit =
-    found.lent === undefined || first === undefined ? 1 : (await readLentUsd(first, at)) / (prices[0] ?? NaN);
+    found.lent === undefined || first === undefined
+      ? 1
+      : (await readLentUsd(first, at, named)) / (prices[0] ?? NaN);
 
   return Promise.all(
     known.map(async (one, place) => ({
