@@ -7,7 +7,7 @@ import { splitSocket } from "../lib/schema.ts";
 import { MEMBER_FILE, PASSWORD_FILE, readMember, refuse } from "./keys.ts";
 import type { MemberSetup } from "./setup-arguments.ts";
 
-/** Blocks to wait before a snapshot, by chain id: docs/operators.md, "Home chains". */
+/** Blocks to wait before a snapshot, by chain id: docs/reference/node.md, "Home chains". */
 export const CONFIRMATIONS: Readonly<Partial<Record<number, number>>> = { 1: 1, 137: 2 };
 
 /** Reads the own member.json and the others', and refuses an `--out` that exists. */

@@ -32,6 +32,7 @@ export interface VitalsState {
 /** With its name in the store, and the gas that its jobs are expected to take in a round. */
 type JobPayer = Payer & { readonly lane: string; readonly roundGas: number };
 
+const LEAST_HOOK_GAS = 16_000;
 const EVERY_MS = 60_000;
 /** A keeper has closed an epoch within so many rounds of its end. */
 const EPOCH_GRACE_ROUNDS = 3n;
@@ -125,7 +126,8 @@ export class Vitals extends Turns {
       address: hooksKey ? addressOfKey(hooksKey) : wallet.address,
       largestGas: BigInt(hooks?.maxGas ?? 0),
       lane: "hooks",
-      roundGas: jobs.hooks,
+      // Calm rounds may need no call, but the account must be ready for one a day.
+      roundGas: Math.max(jobs.hooks, LEAST_HOOK_GAS),
     };
     const own = {
       address: wallet.address,

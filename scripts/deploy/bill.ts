@@ -29,7 +29,7 @@ export function estimateCommitteeGas({
     })),
     ledger: { ...ledger, sampleRounds: ledger.sampleRounds ?? 1 },
     recorded: new Set(history).size,
-    hasHooks: true,
+    steered: breakwater.markets.filter(({ steward }) => steward !== null).length,
   };
 
   // The chain may lack Multicall3.

@@ -7,6 +7,7 @@ import { runCommand } from "../../scripts/command-line/run.ts";
 
 /** What can be measured alone: the gas of whole transactions, a large pool, a supply cap, the demo with other borrowers. */
 const PARTS = [
+  "bill",
   "caps",
   "draws",
   "endpoints",
@@ -25,6 +26,7 @@ const PARTS = [
   "speed",
   "treasury",
   "tripwires",
+  "weights",
 ] as const;
 
 /** Release 0.6.0. */
@@ -50,6 +52,7 @@ only what that part costs: ${PARTS.join(", ")}.`,
       value: FILE,
       about: "with the part pool: time the forecast on this book's largest pool, not on a made-up one",
     },
+    data: { value: FOLDER, about: "with the part weights: hourly prices that reach into 2025 or later" },
     rounds: { value: whole(1, 100_000), about: "with the part round or growth: how many are timed" },
     beside: {
       value: FOLDER,
@@ -66,11 +69,13 @@ only what that part costs: ${PARTS.join(", ")}.`,
   },
   words: "[PART]",
   example: "--json",
-  read: ({ json, markdown, book, rounds, beside, against, pairs }, [word, another]) => {
+  read: ({ json, markdown, book, data, rounds, beside, against, pairs }, [word, another]) => {
     const part = PARTS.find((name) => name === word);
     if (word !== undefined && part === undefined) throw new UsageError(`There is no part "${word}"`);
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
     if (markdown !== undefined && part !== "report") throw new UsageError("--markdown needs the part report");
+    if ((data !== undefined) !== (part === "weights"))
+      throw new UsageError("--data and the part weights need each other");
     if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
     if (beside !== undefined && part !== "round" && part !== "endpoints" && part !== "fast-fall")
       throw new UsageError("--beside needs the part round, endpoints or fast-fall");
@@ -82,7 +87,7 @@ only what that part costs: ${PARTS.join(", ")}.`,
       throw new UsageError("--against and --pairs need the part speed");
 
     const commit = part === "speed" ? findCommit(against ?? USUAL_COMMIT) : "";
-    return { json, markdown, book, rounds, beside, against: commit, pairs, part };
+    return { json, markdown, book, data, rounds, beside, against: commit, pairs, part };
   },
 });
 

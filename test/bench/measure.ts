@@ -1,5 +1,6 @@
 // Nothing here is a test: the figures of one run stand side by side, and only ratios between them carry from one machine
 // to another.
+import { measureBill } from "./bill/measure.ts";
 import { measureCaps } from "./caps.ts";
 import { measureDraws } from "./draws.ts";
 import { measureEndpoints } from "./endpoints.ts";
@@ -18,18 +19,21 @@ import { measureGrowth, measureRounds } from "./round.ts";
 import { measureSpeed } from "./speed.ts";
 import { measureTreasuryGas } from "./treasury.ts";
 import { measureTripwires } from "./tripwires.ts";
+import { measureWeights } from "./weights.ts";
 
 interface Input {
   readonly json: boolean;
   readonly markdown: string | undefined;
   readonly book: string | undefined;
+  readonly data: string | undefined;
   readonly rounds: number | undefined;
   readonly beside: string | undefined;
   readonly against: string;
   readonly pairs: number | undefined;
 }
 
-const partsFor = ({ markdown, book, rounds, beside, against, pairs }: Input) => ({
+const partsFor = ({ markdown, book, data = "", rounds, beside, against, pairs }: Input) => ({
+  bill: measureBill,
   caps: measureCaps,
   draws: measureDraws,
   endpoints: () => measureEndpoints(beside),
@@ -48,6 +52,7 @@ const partsFor = ({ markdown, book, rounds, beside, against, pairs }: Input) => 
   speed: () => measureSpeed(against, pairs),
   treasury: measureTreasuryGas,
   tripwires: measureTripwires,
+  weights: () => measureWeights(data),
 });
 
 export async function main(

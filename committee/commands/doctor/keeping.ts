@@ -97,7 +97,9 @@ async function assertKept(
     return { from, reports: await findAccepted(rpc, oracle, { from, to: head.number }, at.signal) };
   };
   const recent = await reportsSince(head.timestamp - DAY);
-  const older = await reportsSince(head.timestamp - DAY - horizon - gapLimit);
+  // One day of a sampled ledger may have no rated round.
+  const period = (state.sample?.rounds ?? 0n) * roundLength;
+  const older = await reportsSince(head.timestamp - DAY - period - horizon - gapLimit);
   const rounds = recent.reports.filter(({ round }) => round < head.timestamp / roundLength).length;
   const query = { address: ledger, topics: ledgerAbi.encodeFilterTopics("Witnessed", []) };
   const { length: witnesses } = await readAllLogs(rpc, query, recent.from, head.number, at.signal);

@@ -1,6 +1,16 @@
 import { expect } from "chai";
-import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { execFile, spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { computeAddress } from "ethers";
@@ -215,6 +225,41 @@ describe("A new node", () => {
       await configureAs(signers[4]!);
 
       expect(loadConfig(at("node.json"))).to.include({ withForecasters: 2 });
+    });
+
+    it("gets no history from an older record, and otherwise that of the markets which the record names", async () => {
+      await configureAs(signers[4]!);
+      expect(requireSeat(loadConfig(at("node.json")), "The test").ledger).not.to.have.property("history");
+
+      for (const name of ["node.json", "keys", "other"]) rmSync(at(name), { recursive: true });
+      const historyMarkets = [suite.marketIds[0]];
+      deployment = { ...deployment, historyMarkets };
+
+      await configureAs(signers[4]!);
+      expect(requireSeat(loadConfig(at("node.json")), "The test").ledger).to.deep.include({
+        history: OTHER,
+        historyMarkets,
+      });
+    });
+
+    it("can move to systemd's folders, where doctor still finds its model, and its keys with --password-file", async () => {
+      await configureAs(signers[4]!);
+      mkdirSync(at("var/lib"), { recursive: true });
+      renameSync(at("keys/password.txt"), at("password"));
+      for (const name of ["node.json", "keys"]) renameSync(at(name), at("var/lib", name));
+
+      const askDoctor = (...options: readonly string[]): Promise<string> =>
+        new Promise((resolve) => {
+          const words = ["committee/main.ts", "doctor", "--config", at("var/lib/node.json"), ...options];
+          execFile(process.execPath, words, (_error, stdout) => {
+            resolve(stdout);
+          });
+        });
+
+      expect(await askDoctor()).to.match(/FAIL +report key/);
+      expect(await askDoctor("--password-file", at("password"))).to.match(
+        /ok +report key.*ok +gas key.*ok +model/s,
+      );
     });
 
     it("gets none before the DAO has added it, but the commands that deposit its bond", async () => {

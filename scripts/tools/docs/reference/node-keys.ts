@@ -41,7 +41,7 @@ export const NODE_KEYS: Keys = {
     meaning: "How many blocks must follow a round's block before the node signs.",
     unit: "blocks",
   },
-  "feeds.panel.BTC": "The [feed](operators.md#feeds) of bitcoin, which every model reads.",
+  "feeds.panel.BTC": "The [feed](reference/node.md#feeds) of bitcoin, which every model reads.",
   "feeds.panel.ETH": "The feed of ether, which every model reads.",
   "feeds.markets": "A feed for each market id whose `referenceFeed` does not price the market's asset.",
   "feeds.historyHours": "How much price history the node keeps. The models need about 1,000 hours.",
@@ -51,7 +51,7 @@ export const NODE_KEYS: Keys = {
   "feeds.sequencer.feed": "On a rollup, Chainlink's sequencer uptime feed.",
   "feeds.sequencer.graceSeconds": "How long scores stay flagged after the sequencer has returned.",
   "timing.pollMs":
-    "How often the node asks for the newest block. Below 250, it [reads every block](operators.md#endpoints).",
+    "How often the node asks for the newest block. Below 250, it [reads every block](reference/node.md#fast-chains).",
   "timing.revealDelayMs": "The longest time between committing to an observation and revealing it.",
   "timing.graceMs":
     "How long the node waits for slower members after a quorum has committed, and again after it has revealed.",
@@ -117,8 +117,7 @@ export const NODE_KEYS: Keys = {
   "deleverager.address":
     "The address of the Deleverager, whose [protection](deleverager.md) the web app offers. `config` sets it.",
   "deleverager.keeper": {
-    meaning:
-      "The key with which the node [repays loans](operators.md#keeper-of-loans). Nothing else may use its account.",
+    meaning: "The key with which the node [repays loans](keepers.md). Nothing else may use its account.",
     fallback: "no keeper",
   },
   "deleverager.router": {
@@ -133,12 +132,12 @@ export const NODE_KEYS: Keys = {
     "What it costs you to sell collateral that the keeper has bought and kept, including slippage.",
   "deleverager.failureGasPerHour": {
     meaning:
-      "The most gas that [failed and skipped repayments](operators.md#failed-repayments) may cost the keeper in an hour.",
+      "The most gas that [failed and skipped repayments](reference/keeper.md#failed-repayments) may cost the keeper in an hour.",
     fallback: "40000000",
   },
   "deleverager.capital.collaterals": {
     meaning:
-      "The largest USD amount of each token that the keeper [may buy and hold](operators.md#own-capital) if it has no route to sell it, counted at cost.",
+      "The largest USD amount of each token that the keeper [may buy and hold](keepers.md#own-capital) if it has no route to sell it, counted at cost.",
     fallback: "WETH, up to half of the account",
   },
   "deleverager.capital.maxLoanUsd": {
