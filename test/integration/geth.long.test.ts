@@ -5,6 +5,8 @@ import { expect } from "chai";
 import { computeAddress, Contract, JsonRpcProvider } from "ethers";
 import { freePorts } from "../../scripts/demo/stage/members.ts";
 import { readArtifact } from "../../scripts/deploy/artifacts.ts";
+import { rateEveryRound } from "../../scripts/deploy/ledger-parameters.ts";
+import type { MarketParameters } from "../../scripts/deploy/parameters.ts";
 import type { DeploymentRecord } from "../../scripts/deploy/record.ts";
 import { KEYS, aTrial } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
@@ -52,6 +54,14 @@ for (const rules of ["osaka", "amsterdam"] as const) {
       );
       provider = new JsonRpcProvider(geth.url, 1_337, { staticNetwork: true, cacheTimeout: -1 });
       trial = await aTrial(geth.url, true);
+
+      // Only a few hours are played, and a sample would rarely draw one of them.
+      const file = "deployments/parameters/trial.json";
+      const parameters = trial.read(file) as MarketParameters;
+      writeFileSync(
+        join(trial.folder, file),
+        JSON.stringify({ ...parameters, ledger: rateEveryRound(parameters.ledger) }),
+      );
     });
     after(async () => {
       for (const node of nodes) node.kill("SIGKILL");
