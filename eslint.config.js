@@ -68,6 +68,15 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING] },
   },
   {
+    files: ["{committee,scripts}/**/*.ts"],
+    rules: {
+      "no-restricted-properties": [
+        "error",
+        { object: "AbortSignal", property: "any", message: "It leaks on Node 22: use withSignals." },
+      ],
+    },
+  },
+  {
     // Hardhat asks for a default export here.
     files: ["**/hardhat.config.ts", "scripts/tools/hardhat/**/*.ts"],
     rules: { "no-restricted-syntax": "off" },

@@ -1,6 +1,7 @@
 import { messageOf } from "../lib/errors.ts";
 import { createProxyAgent, describeProxy, fetchThroughProxy } from "../lib/proxy.ts";
 import { guardOutput, hideKeysOf, hostOf } from "../lib/secrets.ts";
+import { withSignals } from "../lib/signals.ts";
 import { readResult, readRetryAfter } from "./answers.ts";
 import { ChainError } from "./errors.ts";
 import { SocketLine } from "./socket.ts";
@@ -79,19 +80,20 @@ function askOverHttp(url: string, post: typeof fetchThroughProxy): SocketLine["a
   target.username = "";
   target.password = "";
   const authorization = `Basic ${Buffer.from(user).toString("base64")}`;
-  return async (method, params, signal, timeout) => {
-    const response = await post(target, {
-      method: "POST",
-      headers: { "content-type": "application/json", ...(user === ":" ? {} : { authorization }) },
-      body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
-      // A request that follows would carry the key to somebody else.
-      redirect: "manual",
-      signal: AbortSignal.any([signal, timeout]),
+  return (method, params, signal, timeout) =>
+    withSignals([signal, timeout], async (until) => {
+      const response = await post(target, {
+        method: "POST",
+        headers: { "content-type": "application/json", ...(user === ":" ? {} : { authorization }) },
+        body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
+        // A request that follows would carry the key to somebody else.
+        redirect: "manual",
+        signal: until,
+      });
+      const { status, headers } = response;
+      const retryAfterMs = readRetryAfter(headers.get("retry-after"), headers.get("date"));
+      return { status, retryAfterMs, text: await response.text() };
     });
-    const { status, headers } = response;
-    const retryAfterMs = readRetryAfter(headers.get("retry-after"), headers.get("date"));
-    return { status, retryAfterMs, text: await response.text() };
-  };
 }
 
 /** "fetch failed" says nothing; what it wraps does. */

@@ -3,6 +3,7 @@ import type { Agent } from "node:http";
 import { WebSocket } from "ws";
 import { readRetryAfter } from "./answers.ts";
 import type { Reply } from "./answers.ts";
+import { withSignals } from "../lib/signals.ts";
 
 const FIRST_RECONNECT_MS = 1_000;
 const LONGEST_RECONNECT_MS = 30_000;
@@ -44,7 +45,9 @@ export class SocketLine {
     const socket = this.#connect();
     const end = this.#end.signal;
     const [id, heard] = [++this.#lastId, this.#heard];
-    const answer = once(this.#answers, String(id), { signal: AbortSignal.any([signal, timeout, end]) });
+    const answer = withSignals([signal, timeout, end], (until) =>
+      once(this.#answers, String(id), { signal: until }),
+    );
     const send = () => {
       socket.send(JSON.stringify({ jsonrpc: "2.0", id, method, params }), () => undefined);
     };

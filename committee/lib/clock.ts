@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { withSignals } from "./signals.ts";
 
 /** Time as an argument, so that a test or a simulator can hold it still. */
 export interface Clock {
@@ -52,7 +53,7 @@ export async function withDeadline<T>(
       deadline.abort(new DOMException(`Not done within ${ms} ms.`, "TimeoutError"));
   });
   try {
-    return await action(AbortSignal.any([signal, deadline.signal]));
+    return await withSignals([signal, deadline.signal], action);
   } finally {
     finished.abort(FINISHED);
     await timer;

@@ -1,6 +1,7 @@
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { dollars } from "../lib/words.ts";
+import { withSignals } from "../lib/signals.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import { createBookReader } from "./bookkeeper.ts";
 import { AS_SAID, pricesAt } from "./last-prices.ts";
@@ -130,8 +131,8 @@ async function readDayBefore<Pool, Account>(
   past: Past,
   signal: AbortSignal,
 ): Promise<DayBefore> {
-  const patience = AbortSignal.any([signal, AbortSignal.timeout(PAST_MS)]);
-  try {
+  const timeout = AbortSignal.timeout(PAST_MS);
+  const read = async (patience: AbortSignal): Promise<DayBefore> => {
     const number = await past.blockBefore(DAY);
     if (!(await past.existed(source.contract, number, fromBlock, patience)))
       return { assets: [], loans: [], isWhole: true };
@@ -144,9 +145,13 @@ async function readDayBefore<Pool, Account>(
     );
     if (accounts.size === 0) return { assets: [], loans: [] };
     return source.value({ pool: await survey.readPool(accounts), accounts, disagreeing: [] }, AS_SAID);
+  };
+
+  try {
+    return await withSignals([signal, timeout], read);
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof BreakwaterError || patience.aborted) return null;
+    if (error instanceof BreakwaterError || timeout.aborted) return null;
     throw error;
   }
 }

@@ -1,5 +1,6 @@
 import { sleepUnlessAborted } from "../lib/clock.ts";
 import type { Clock } from "../lib/clock.ts";
+import { withSignals } from "../lib/signals.ts";
 import type { Block } from "../chain/chain-reader.ts";
 
 interface TurnsDeps<Reading> {
@@ -40,7 +41,7 @@ export class Turns<Reading> {
     };
     const reading = this.#inTurn(() => {
       signal.throwIfAborted();
-      return this.#deps.read(block, AbortSignal.any([calledOff.signal, this.#closed.signal]));
+      return withSignals([calledOff.signal, this.#closed.signal], (until) => this.#deps.read(block, until));
     });
     signal.addEventListener("abort", leave);
     try {
@@ -66,8 +67,8 @@ export class Turns<Reading> {
     this.#stopFollowing?.abort();
     this.#stopFollowing = wasLate ? new AbortController() : null;
     if (this.#stopFollowing === null) return;
-    const until = AbortSignal.any([this.#stopFollowing.signal, this.#closed.signal]);
-    this.#following = this.#following.then(() => this.#follow(until));
+    const signals = [this.#stopFollowing.signal, this.#closed.signal];
+    this.#following = this.#following.then(() => withSignals(signals, (until) => this.#follow(until)));
   }
 
   /** Ends what is being read; resolves when nothing will touch the store or an endpoint any more. */

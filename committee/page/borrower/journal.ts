@@ -5,6 +5,7 @@ import type { PinnedRpc } from "../../chain/rpc.ts";
 import { deleveragerAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { withTimeout } from "../../lib/signals.ts";
 
 /** A repayment by a keeper, or a liquidation. */
 export interface Entry {
@@ -94,7 +95,10 @@ export function openJournal(pool: Hex, deleverager: Hex | undefined): Journal {
     const blocksPerSecond = (block - paceFrom + 1) / (time - (await readTime(paceFrom, at)) + 1);
     const oldest = paceFrom === 0 ? 0 : Math.max(0, Math.floor(block - REACH_S * blocksPerSecond));
 
-    known = trim(await extend(before, query, oldest, moment), oldest);
+    const pages = await withTimeout(LONGEST_MS, at.signal, (until) =>
+      extend(before, query, oldest, moment, until),
+    );
+    known = trim(pages, oldest);
 
     return known;
   };
@@ -118,9 +122,14 @@ async function isAncestor({ to, toHash }: Pages, { block, at }: Moment): Promise
 }
 
 /** Reads from the newest block back to what is known, and from there on into the past. No gap is ever left. */
-async function extend(before: Pages | null, query: LogQuery, oldest: number, moment: Moment): Promise<Pages> {
+async function extend(
+  before: Pages | null,
+  query: LogQuery,
+  oldest: number,
+  moment: Moment,
+  signal: AbortSignal,
+): Promise<Pages> {
   const { block, at } = moment;
-  const signal = AbortSignal.any([at.signal, AbortSignal.timeout(LONGEST_MS)]);
   let entries: readonly Entry[] = [];
   let from = block + 1;
   let stretches = 0;

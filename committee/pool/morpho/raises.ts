@@ -5,6 +5,7 @@ import type { RawLog } from "../../chain/logs.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { withSignals } from "../../lib/signals.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalViews } from "../../chain/views.ts";
 import { vaultAbi } from "./abi.ts";
@@ -52,7 +53,8 @@ class Search {
 
   async #turn(signal: AbortSignal): Promise<Raises> {
     const timeout = AbortSignal.timeout(LONGEST_MS);
-    const why = await this.#search(AbortSignal.any([signal, timeout])).catch((error: unknown) => {
+    const search = withSignals([signal, timeout], (until) => this.#search(until));
+    const why = await search.catch((error: unknown) => {
       signal.throwIfAborted();
       return timeout.aborted ? GOES_ON : messageOf(error);
     });

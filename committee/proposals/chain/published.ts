@@ -2,6 +2,7 @@ import { Interface } from "ethers";
 import type { InterfaceAbi } from "ethers";
 import { fetchThroughProxy } from "../../lib/proxy.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { withTimeout } from "../../lib/signals.ts";
 import type { SimulatingReader } from "../simulation/run.ts";
 
 /** The functions that a contract has published, with the names of their arguments; none if nothing is known. */
@@ -28,24 +29,28 @@ export function createPublished(
     const key = `${chainId} ${contract}`;
     const known = cache.get(key);
     if (known !== undefined) return known;
-    const until = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
-    const ask = (method: string, ...params: unknown[]) =>
-      reader.send(method, [...params, { blockHash }], until) as Promise<string>;
-    const provider = {
-      getCode: (address: string) => ask("eth_getCode", address),
-      getStorageAt: (address: string, slot: number | string) =>
-        ask("eth_getStorageAt", address, typeof slot === "number" ? `0x${slot.toString(16)}` : slot),
-      call: (call: object) => ask("eth_call", call),
-      getAddress: (name: string) => Promise.resolve(name),
-    };
-    try {
+
+    const load = async (until: AbortSignal): Promise<string[]> => {
+      const ask = (method: string, ...params: unknown[]) =>
+        reader.send(method, [...params, { blockHash }], until) as Promise<string>;
+      const provider = {
+        getCode: (address: string) => ask("eth_getCode", address),
+        getStorageAt: (address: string, slot: number | string) =>
+          ask("eth_getStorageAt", address, typeof slot === "number" ? `0x${slot.toString(16)}` : slot),
+        call: (call: object) => ask("eth_call", call),
+        getAddress: (name: string) => Promise.resolve(name),
+      };
       const { whatsabi } = await import("@shazow/whatsabi");
       const options = { provider, abiLoader: false, signatureLookup: false, followProxies: true } as const;
       const { address: code } = await whatsabi.autoload(contract, options);
       const abis = [...new Set([contract, code.toLowerCase()])].map((address) =>
         loadAbi(server, chainId, address, until),
       );
-      const functions = (await Promise.all(abis)).flat();
+      return (await Promise.all(abis)).flat();
+    };
+
+    try {
+      const functions = await withTimeout(TIMEOUT_MS, signal, load);
       cache.set(key, functions);
       return functions;
     } catch {

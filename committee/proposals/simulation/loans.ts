@@ -1,6 +1,7 @@
 import { NOBODY } from "../../chain/logs.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { withTimeout } from "../../lib/signals.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
 import { accountData, collateralValue, isDue } from "../../pool/aave/accounts.ts";
@@ -55,7 +56,7 @@ export const createBookReader =
   async (pool, block, signal) => {
     const reader = readers.find(({ config }) => config.pool === pool);
     if (reader === undefined) return null;
-    return bookOf(reader, block, AbortSignal.any([signal, AbortSignal.timeout(LONGEST_MS)])).catch(() => {
+    return withTimeout(LONGEST_MS, signal, (until) => bookOf(reader, block, until)).catch(() => {
       signal.throwIfAborted();
       return null;
     });

@@ -4,6 +4,7 @@ import type { Market } from "../../../chain/roster.ts";
 import { messageOf } from "../../../lib/errors.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import { dollars, percent } from "../../../lib/words.ts";
+import { withTimeout } from "../../../lib/signals.ts";
 import type { ChainDeps } from "../../../node/chain-parts.ts";
 import { PROTOCOLS } from "../../../pool/protocols.ts";
 import type { OutflowAlert, OutflowState } from "../types.ts";
@@ -164,8 +165,9 @@ export class OutflowAlerts {
     });
 
     try {
-      const patience = AbortSignal.any([signal, AbortSignal.timeout(SEARCH_MS)]);
-      const all = await findWithdrawals(priced, [from.block + 1n, to.block], rpc, patience);
+      const all = await withTimeout(SEARCH_MS, signal, (until) =>
+        findWithdrawals(priced, [from.block + 1n, to.block], rpc, until),
+      );
       const named = listLargest(all.map(({ hash, usd }) => ({ name: hash, usd })));
 
       return {
