@@ -11,6 +11,7 @@ export interface SlotDeps {
   readonly clock: Clock;
   readonly log: Logger;
   readonly onFailure: (host: string, reason: string) => void;
+  readonly onRequest?: (host: string, method: string) => void;
 }
 
 const FIRST_WAIT_MS = 1_000;
@@ -142,6 +143,7 @@ export class Slot {
     const isTrial = this.#rests.paused.times > 0 && this.#trial === null;
     if (isTrial) this.#trial = ended.promise;
     try {
+      this.#deps.onRequest?.(this.#host, method);
       const answer = await this.endpoint.send(method, params, signal);
       assertShape(this.#host, method, answer);
       if (method === "eth_getBlockByNumber") this.#noteBlock(params[0], answer);

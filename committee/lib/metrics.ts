@@ -18,6 +18,11 @@ export const METRICS = {
     "Messages and sessions of peers that were refused, by reason code.",
     "reason",
   ),
+  breakwater_endpoint_requests_total: counter(
+    "Requests that were sent to an RPC endpoint, by host and method. Subscriptions and their blocks are not counted.",
+    "host",
+    "method",
+  ),
   breakwater_endpoint_failures_total: counter(
     "Requests that an RPC endpoint failed, by host and reason code.",
     "host",

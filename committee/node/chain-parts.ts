@@ -47,13 +47,17 @@ export interface ChainDeps<Config extends NodeConfig = NodeConfig> extends Chain
   readonly dryRun: boolean;
 }
 
-/** A reader over the endpoints of a chain, which counts their failures. */
+/** A reader over the endpoints of a chain, which counts their requests and failures. */
 export function connect(chainId: number, parts: ChainParts): Rpc {
   const { endpoints, sendEndpoints, clock, log, metrics } = parts;
   const onFailure = (host: string, reason: string): void => {
     metrics.count("breakwater_endpoint_failures_total", { host, reason });
   };
-  return createRpc({ endpoints, sendEndpoints, chainId, clock, log, onFailure });
+  const onRequest = (host: string, method: string): void => {
+    metrics.count("breakwater_endpoint_requests_total", { host, method });
+  };
+
+  return createRpc({ endpoints, sendEndpoints, chainId, clock, log, onFailure, onRequest });
 }
 
 /** The endpoints, which bring Multicall3 along where the chain lacks it. Closes the parts where it rejects. */
