@@ -13,6 +13,8 @@ export interface Endpoint {
   readonly pushes: boolean;
   /** Calls back when there may be a new block; nothing is to be relied upon but while `pushes`. */
   onHead(listener: () => void): void;
+  /** Ends the subscription to new blocks, or takes it up again. */
+  wantPushes?(isWanted: boolean): void;
   close(): void;
   /**
    * One request. Rejects with ChainError: CALL_REVERTED and RPC_REFUSED are answers, RPC_TIMEOUT and NO_ENDPOINT say
@@ -32,6 +34,7 @@ export function openEndpoint(url: string, timeoutMs: number, { usesProxy = true 
       return socket?.pushes ?? false;
     },
     onHead: (listener) => socket?.onHead(listener),
+    wantPushes: (isWanted) => socket?.wantPushes(isWanted),
     // Idle HTTP connections end by themselves and keep no process alive.
     close: () => socket?.close(),
     send: async (method, params, signal) => {

@@ -25,6 +25,9 @@ const LEAST_PACED_POLL_MS = 250;
 const LONGEST_GAP_MS = 2_000;
 /** So many heads in a row are followed at once, so that a chain of uneven blocks is not held up. */
 const BURST = 3;
+/** After so many heads, the subscriptions are dropped if blocks were skipped before more than this share of them. */
+const JUDGED_HEADS = 12;
+const MOST_SKIPPING = 3 / 4;
 
 /** The time that is left between two heads on average, on a chain that is faster than that. */
 export const findHeadGapMs = (pollMs: number): number =>
@@ -55,6 +58,7 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
     }
   };
   const gapMs = findHeadGapMs(pollMs);
+  const noteFollowed = createSkipCounter(endpoints);
   /** When the heads so far would have been through, had each taken its gap. */
   let pacedUntil = -Infinity;
   let hash = "";
@@ -66,6 +70,7 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
     const isNew = head !== null && head.hash !== hash;
     if (isNew) {
       hash = head.hash;
+      if (gapMs > 0) noteFollowed(head);
       pacedUntil = Math.max(pacedUntil, clock.now()) + gapMs;
       yield head;
 
@@ -81,6 +86,22 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
       (await withDeadline(clock, waitMs, signal, (until) => pushes.next(until))) !== null;
   }
   await comparing;
+}
+
+/** Providers bill every pushed block. A node that mostly skips blocks finds a new one whenever it asks, and needs no pushes. */
+function createSkipCounter(endpoints: readonly Endpoint[]): (head: Block) => void {
+  let last: bigint | null = null;
+  let steps: bigint[] = [];
+
+  return ({ number }) => {
+    if (last !== null) steps.push(number - last);
+    last = number;
+    if (steps.length < JUDGED_HEADS) return;
+
+    const skipping = steps.filter((step) => step > 1n).length / steps.length;
+    for (const endpoint of endpoints) endpoint.wantPushes?.(skipping <= MOST_SKIPPING);
+    steps = [];
+  };
 }
 
 /** Compares the endpoints' heads until the signal fires, and calls back when their order has changed. Never rejects. */

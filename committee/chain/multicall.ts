@@ -19,6 +19,7 @@ export const lendMulticall = (endpoint: Endpoint): Endpoint => ({
   onHead: (listener) => {
     endpoint.onHead(listener);
   },
+  wantPushes: (isWanted) => endpoint.wantPushes?.(isWanted),
   close: () => {
     endpoint.close();
   },

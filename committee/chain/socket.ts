@@ -25,6 +25,9 @@ export class SocketLine {
   #lastId = 0;
   #losses = 0;
   #isClosed = false;
+  #wantsPushes = true;
+  /** Resolves with the id of this connection's subscription, if it has one. */
+  #subscription: Promise<unknown> | null = null;
   pushes = false;
 
   constructor(url: string, timeoutMs: number, agent?: Agent) {
@@ -68,6 +71,16 @@ export class SocketLine {
     this.#listeners.push(listener);
     if (this.#socket === null) this.#connect();
     else if (this.#listeners.length === 1) this.#subscribe();
+  }
+
+  wantPushes(isWanted: boolean): void {
+    if (isWanted === this.#wantsPushes) return;
+    this.#wantsPushes = isWanted;
+    this.pushes = false;
+
+    if (this.#socket === null) return;
+    if (isWanted) this.#subscribe();
+    else void this.#unsubscribe();
   }
 
   close(): void {
@@ -117,7 +130,7 @@ export class SocketLine {
     }
     if (typeof id === "number") {
       this.#answers.emit(String(id), { status: null, retryAfterMs: null, text } satisfies Reply);
-    } else {
+    } else if (this.#wantsPushes) {
       this.pushes = true;
       this.#tell();
     }
@@ -149,7 +162,20 @@ export class SocketLine {
 
   /** An endpoint that refuses subscriptions still answers; its blocks are then asked for. */
   #subscribe(): void {
+    this.#subscription = this.#wantsPushes ? this.#tryAsking("eth_subscribe", ["newHeads"]) : null;
+  }
+
+  async #unsubscribe(): Promise<void> {
+    const id = await this.#subscription;
+    if (typeof id === "string") await this.#tryAsking("eth_unsubscribe", [id]);
+  }
+
+  /** Resolves with the result; with undefined where there is none. */
+  #tryAsking(method: string, params: readonly unknown[]): Promise<unknown> {
     const timeout = AbortSignal.timeout(this.#timeoutMs);
-    this.ask("eth_subscribe", ["newHeads"], timeout, timeout).catch(() => undefined);
+
+    return this.ask(method, params, timeout, timeout)
+      .then(({ text }) => (JSON.parse(text) as { readonly result?: unknown }).result)
+      .catch(() => undefined);
   }
 }

@@ -7,7 +7,7 @@ import { silentLogger } from "../../../committee/lib/logger.ts";
 const MINUTE_MS = 60_000;
 
 /** The heads that are followed on a chain that stops after a minute. Time passes only in sleeps and requests. */
-async function follow(blockMs: number, pollMs: number): Promise<number[]> {
+async function follow(blockMs: number, pollMs: number, endpoints: Endpoint[] = []): Promise<number[]> {
   let now = 0;
   const clock = {
     now: () => now,
@@ -25,7 +25,7 @@ async function follow(blockMs: number, pollMs: number): Promise<number[]> {
 
   const deps = {
     rpc: { head } as unknown as Rpc,
-    endpoints: [] as Endpoint[],
+    endpoints,
     pollMs,
     clock,
     log: silentLogger,
@@ -46,6 +46,19 @@ describe("followHeads", () => {
   it("follows every block of a chain with one in two seconds", async () => {
     expect(await follow(2_000, 1_000)).to.have.length(31);
   });
+
+  for (const [blockMs, pollMs, isKept] of [
+    [250, 1_000, false],
+    [2_000, 1_000, true],
+    [250, 100, true],
+  ] as const)
+    it(`${isKept ? "keeps" : "drops"} the subscription at blocks of ${blockMs} ms and a pollMs of ${pollMs}`, async () => {
+      const wishes = [true];
+      const endpoint = { onHead: () => undefined, wantPushes: (isWanted: boolean) => wishes.push(isWanted) };
+      await follow(blockMs, pollMs, [endpoint as unknown as Endpoint]);
+
+      expect(wishes.at(-1)).to.equal(isKept);
+    });
 
   it("follows every block where pollMs is short", async () => {
     expect(await follow(250, 100)).to.have.length(241);

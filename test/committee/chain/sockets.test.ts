@@ -39,6 +39,25 @@ describe("A WebSocket endpoint", function () {
     expect(heads).to.deep.equal([100, 101, 102]);
   });
 
+  it("is polled while its pushes are not wanted, also on a new connection, and subscribed to again", async () => {
+    const reading = await aReading(1, { protocol: "ws" });
+    const provider = reading.providers[0]!;
+    const endpoint = reading.endpoints[0]!;
+    const heads = follow(reading, 10);
+    await eventually("a first head", () => heads.length === 1);
+
+    endpoint.wantPushes!(false);
+    await eventually("unsubscribed", () => provider.count("eth_unsubscribe") === 1);
+    await provider.stop();
+    await provider.start();
+    provider.head += 1;
+    await eventually("a new head", () => heads.length === 2);
+    expect(provider.count("eth_subscribe")).to.equal(1);
+
+    endpoint.wantPushes!(true);
+    await eventually("subscribed again", () => provider.count("eth_subscribe") === 2);
+  });
+
   it("that refuses subscriptions is asked for its blocks", async () => {
     const reading = await aReading(1, { protocol: "ws" });
     const [provider] = reading.providers;
