@@ -20,6 +20,7 @@ import { RunningNode } from "./running-node.ts";
 import { Membership } from "./seat.ts";
 import type { Seat } from "./seat.ts";
 import { Actor } from "../jobs/tripwires/actor.ts";
+import { countKeptRounds } from "../store/pruning.ts";
 
 export type { RunningNode };
 
@@ -56,6 +57,7 @@ export const MEMBER_JOBS = {
       close: () => proposals.close(),
     },
   watch: watchGatedGovernors,
+  pruning: pruneStore,
   mirrors: compareMirrorHeads,
   alerts: ({ deps }, node) => new CheckAlerts(deps, node),
   page: ({ deps, rounds }, node) =>
@@ -129,6 +131,18 @@ function openVaults({ deps }: Seat): NodeJob | null {
   return (
     vaults && { onHead: vaults.onHead.bind(vaults), checks: () => vaults.check, close: () => vaults.close() }
   );
+}
+
+function pruneStore({ deps: { contexts, store } }: Seat): NodeJob {
+  return {
+    onRound: ({ round }) => {
+      const roster = contexts.current?.roster;
+      if (roster === undefined) return;
+
+      const horizons = roster.markets.map(({ horizonSeconds }) => horizonSeconds);
+      store.pruneRounds(round, countKeptRounds(roster.roundLength, horizons));
+    },
+  };
 }
 
 /** A mirror is written to once a round, so its endpoints are compared less often than the home chain's. */

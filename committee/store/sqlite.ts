@@ -2,6 +2,7 @@ import type { SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
 import { openDatabase, pack, toStoreError, unpack } from "./database.ts";
+import { PRUNED, ROUNDS_WITH_GROUNDS, pruneRounds, pruneSent } from "./pruning.ts";
 
 /** One line of the record of what was signed. `observation` is kept as it was signed, for audits. */
 interface SigningClaim {
@@ -75,8 +76,6 @@ export interface KeptRound {
   readonly closed: boolean;
 }
 
-/** Six weeks of hourly rounds. */
-const ROUNDS_WITH_GROUNDS = 1_000n;
 /** Of a proposal: the report of any of these may still reach the chain. */
 const NEWEST_SNAPSHOTS = 3;
 
@@ -138,7 +137,14 @@ export function openSqliteStore(file: string) {
     claim({ domain, signer, round, digest, observation }: SigningClaim): Hex {
       insert("OR IGNORE INTO signed", domain, signer, round, digest, toJson(observation));
       const which = "domain = ? AND signer = ? AND round = ?";
-      return rows(`SELECT digest FROM signed WHERE ${which}`, domain, signer, round)[0]?.["digest"] as Hex;
+      const [standing] = rows(`SELECT digest FROM signed WHERE ${which}`, domain, signer, round);
+      return (standing?.["digest"] as Hex | undefined) ?? PRUNED;
+    },
+    /** Forgets all but so many rounds up to this one. No forgotten round can be claimed anew. */
+    pruneRounds(round: bigint, count: bigint): void {
+      unsynced(() => {
+        pruneRounds(rows, round, count);
+      });
     },
     /** The same for a proposal: one digest a proposal and round, apart from what is claimed for the markets' rounds. */
     claimProposal(claim: SigningClaim & { readonly marketId: Hex }): Hex {
@@ -222,6 +228,9 @@ export function openSqliteStore(file: string) {
         lane,
         order === undefined ? null : toJson(order),
       );
+      unsynced(() => {
+        pruneSent(rows, lane, nonce);
+      });
     },
     /** The newest transaction sent in a lane, whatever became of it. */
     lastSent(lane: string): SentTransaction | null {

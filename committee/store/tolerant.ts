@@ -27,6 +27,7 @@ const FATES: Readonly<Record<Exclude<Write, "close"> | "claim" | "claimProposal"
   keepShadowForecast: "is dropped",
   noteSearched: "waits",
   pruneProposalSnapshots: "is dropped",
+  pruneRounds: "is dropped",
   recordObservation: "is dropped",
   recordSent: "is dropped",
   saveBorrowers: "waits",

@@ -2,6 +2,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { addressOfKey, signTyped } from "../../lib/keys/keys.ts";
 import type { Answer, Key } from "../../lib/keys/keys.ts";
 import type { Store } from "../../store/sqlite.ts";
+import { PRUNED } from "../../store/pruning.ts";
 import { domainSeparator, observationData, ReportError } from "./observation.ts";
 import type { Observation, SignedObservation, SigningDomain } from "./observation.ts";
 
@@ -24,6 +25,11 @@ export function createObservationSigner<K extends Key>(
       const data = observationData(domain, observation);
       const [{ digest }, { round }] = [data, observation];
       const standing = record.claim({ domain: separator, signer: address, round, digest, observation });
+      if (standing === PRUNED)
+        throw new ReportError(
+          "ALREADY_SIGNED",
+          `Round ${round} is older than the store's record and may have been signed, so it is left out.`,
+        );
       if (standing !== digest) {
         throw new ReportError(
           "ALREADY_SIGNED",
