@@ -20,7 +20,6 @@ import { toUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
 import { describeStoppage } from "./service.ts";
 import type { KeeperService, ServiceGap, Stoppage } from "./service.ts";
-import { createFreshMemory } from "./single-look.ts";
 
 /** A loan counts as served if the keeper would repay it once it has fallen this far from its lower trigger towards 1. */
 const FALL = 0.75;
@@ -73,11 +72,11 @@ export async function assessLoan(
   borrower: Hex,
   terms: Loan["terms"],
   desk: Desk,
-  memory?: Pick<Assessor, "backlog" | "failures" | "findMostGas" | "readOutlets"> & {
+  memory: Pick<Assessor, "backlog" | "failures" | "findMostGas" | "readOutlets"> & {
     readonly block: bigint;
   },
 ): Promise<Omit<KeeperService, "isWorking">> {
-  const { backlog, failures, readOutlets, block } = memory ?? (await createFreshMemory(desk));
+  const { backlog, failures, readOutlets, block } = memory;
   const ask = poolAbi.at(desk.served.pool);
   const [flags, account] = await readViews(
     [ask.getUserConfiguration(borrower), ask.getUserAccountData(borrower)],
@@ -93,7 +92,7 @@ export async function assessLoan(
   const planned = offers.map((offer) => planner.choose([offer]));
 
   const plans = planned.filter((plan) => "key" in plan);
-  const mostGas = Number(memory?.findMostGas(desk.cost.fees) ?? Infinity);
+  const mostGas = Number(memory.findMostGas(desk.cost.fees) ?? Infinity);
 
   const gaps = planned.flatMap(findGap);
   if (holdings.alerted.length > 0) gaps.push({ reason: "Alert", names: holdings.alerted });

@@ -8,7 +8,6 @@ import { Planner, isOnDeepest, isPurchase, pays } from "./planner.ts";
 import type { Plan, PlanningRules } from "./planner.ts";
 import { amountInWords, unitsForUsd, valueInUsd } from "./reserves.ts";
 import type { Stock } from "./reserves.ts";
-import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
 
 /** About as many as one transaction's gas allows. */
@@ -40,8 +39,8 @@ export function describeStake(plan: Plan): Stake {
 export function planBatch(
   survey: Survey,
   desk: Desk,
-  rejected: ReadonlySet<string> = new Set(),
-  { failures, sellers, isFirstReserved }: BatchRules = createFreshRules(),
+  rejected: ReadonlySet<string>,
+  { failures, sellers, isFirstReserved }: BatchRules,
 ): Plan[] {
   const rules = { rejected, sellers, isWary: failures.isWary || rejected.size > 0 };
   const planner = new Planner(desk, survey.outlets, rules);

@@ -1,13 +1,11 @@
-import type { Rpc } from "../../chain/rpc.ts";
-import { CROWDED, describeStake, planBatch } from "./batch-plan.ts";
+import { CROWDED, describeStake } from "./batch-plan.ts";
 import type { Desk } from "./desk.ts";
-import { MOST_GAS, createSimulator, writeOrder } from "./executor.ts";
+import { MOST_GAS, writeOrder } from "./executor.ts";
 import type { Order, Simulator, Trial } from "./executor.ts";
 import type { Failures } from "./failures.ts";
 import type { Holdup } from "./holdup.ts";
-import { createFreshRules } from "./single-look.ts";
 import type { Survey } from "./survey.ts";
-import { CALLDATA_GAS_OF_ORDER, Trials, measureTrial } from "./trials.ts";
+import { CALLDATA_GAS_OF_ORDER, measureTrial } from "./trials.ts";
 import type { TriedPlan } from "./trials.ts";
 
 /** An order, and the simulation that it comes from. */
@@ -58,23 +56,6 @@ const RATINGS: readonly ((tried: TriedPlan) => number)[] = [
   ({ gainUsd, gasUsd }) => gainUsd - gasUsd,
   ({ gainUsd }) => gainUsd,
 ];
-
-/** Plans, simulates and packs the batch of a survey, for an endpoint without a cap on fees. */
-export async function buildBatch(
-  survey: Survey,
-  desk: Desk,
-  sender: Parameters<typeof createSimulator>[0],
-  rpc: Rpc,
-) {
-  const rules = createFreshRules();
-  const simulate = createSimulator(sender, rpc, desk.at);
-  const tried = await new Trials(survey, desk, rules).run(planBatch(survey, desk), simulate);
-
-  const batch = await packBatch(tried, { ...rules, survey, desk, mostGas: Infinity }, simulate);
-  return (
-    batch && { ...batch, orders: batch.orders.map(({ order }) => order), gasLimit: BigInt(batch.gasLimit) }
-  );
-}
 
 /**
  * Packs as many plans as the limits allow, in their order, and simulates the very transaction (K1, K11). If its gain does not

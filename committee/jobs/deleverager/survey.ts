@@ -9,7 +9,6 @@ import type { Offer } from "./offers.ts";
 import type { OutletReader, Outlets } from "./outlets.ts";
 import { STEP_GAS } from "./planner.ts";
 import type { DueLoan } from "./readings.ts";
-import { createFreshMemory } from "./single-look.ts";
 import { findFeeUsd } from "./turns.ts";
 import type { Findings, Turns } from "./turns.ts";
 
@@ -41,10 +40,9 @@ export interface Surveyor {
 /** Quotes the due loans whose turn it is, and reads where their collateral can go. */
 export async function surveyLoans(
   loans: readonly DueLoan[],
-  given: (Surveyor & { readonly block: bigint }) | Pick<Surveyor, "account">,
+  surveyor: Surveyor & { readonly block: bigint },
   desk: Desk,
 ): Promise<Survey> {
-  const surveyor = "block" in given ? given : await createFreshMemory(desk, given.account);
   const { turns, readOutlets, block } = surveyor;
   const quoted = turns.choose(loans, desk);
   const found = await readOffers(quoted, (borrower) => turns.find(borrower).attempts, desk);

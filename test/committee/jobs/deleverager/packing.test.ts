@@ -2,13 +2,15 @@ import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import { network } from "hardhat";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
-import { planBatch } from "../../../../committee/jobs/deleverager/batch-plan.ts";
 import { DeskReader } from "../../../../committee/jobs/deleverager/desk.ts";
 import { createSimulator } from "../../../../committee/jobs/deleverager/executor.ts";
 import type { Simulator } from "../../../../committee/jobs/deleverager/executor.ts";
 import { packBatch } from "../../../../committee/jobs/deleverager/packing.ts";
-import { createFreshRules } from "../../../../committee/jobs/deleverager/single-look.ts";
-import { surveyLoans } from "../../../../committee/jobs/deleverager/survey.ts";
+import {
+  createFreshRules,
+  planBatch,
+  surveyLoans,
+} from "../../../../committee/jobs/deleverager/single-look.ts";
 import { Trials } from "../../../../committee/jobs/deleverager/trials.ts";
 import type { TriedPlan } from "../../../../committee/jobs/deleverager/trials.ts";
 import { Watchlist } from "../../../../committee/jobs/deleverager/watchlist.ts";

@@ -1,13 +1,15 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
-import { assessLoan } from "../../../../committee/jobs/deleverager/assess.ts";
-import { planBatch } from "../../../../committee/jobs/deleverager/batch-plan.ts";
-import { buildBatch } from "../../../../committee/jobs/deleverager/packing.ts";
 import { DeskReader } from "../../../../committee/jobs/deleverager/desk.ts";
 import { simulate } from "../../../../committee/jobs/deleverager/executor.ts";
 import { listRoutes } from "../../../../committee/jobs/deleverager/planner.ts";
-import { surveyLoans } from "../../../../committee/jobs/deleverager/survey.ts";
+import {
+  assessLoan,
+  buildBatch,
+  planBatch,
+  surveyLoans,
+} from "../../../../committee/jobs/deleverager/single-look.ts";
 import { Watchlist } from "../../../../committee/jobs/deleverager/watchlist.ts";
 import { KEEPER, aKeeper, deploySelling } from "./aKeeper.ts";
 
