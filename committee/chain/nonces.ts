@@ -19,6 +19,8 @@ export interface WalletCall {
   readonly to: Hex | null;
   readonly data: Hex;
   readonly gas: bigint;
+  /** Whether `gas` already covers what Arbitrum takes for posting the transaction. */
+  readonly hasPostingGas?: boolean;
   readonly priority: Priority;
   readonly marketId?: Hex | undefined;
   readonly mostWeiPerGas?: bigint | undefined;
@@ -45,6 +47,8 @@ export interface UsedNonce {
   /** How many callers wait for it, and raise its tip. */
   watchers: number;
 }
+
+export const listHashes = ({ versions }: UsedNonce): Hex[] => versions.map(({ sent }) => sent.hash);
 
 export type SentStore = Pick<Store, "recordSent" | "lastSent"> & Partial<Pick<Store, "sentAt">>;
 

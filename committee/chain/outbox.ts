@@ -206,7 +206,9 @@ export class Outbox {
     signal: AbortSignal,
   ): Promise<SentTransaction> {
     const { chainId, rpc, store, lane } = this.#deps;
-    const gasLimit = call.gas + (await postingGas(chainId, call.to, call.data, rpc, signal));
+    const posting =
+      call.hasPostingGas === true ? 0n : await postingGas(chainId, call.to, call.data, rpc, signal);
+    const gasLimit = call.gas + posting;
     if (gasLimit > this.largestGas) this.largestGas = gasLimit;
 
     const broadcast = (version: Version): Promise<unknown> => this.#waiting.broadcast(version, signal);

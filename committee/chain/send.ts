@@ -3,6 +3,7 @@ import type { Hex } from "../lib/hex.ts";
 import { isOverFeeCap } from "./fee-cap.ts";
 import type { Fees } from "./fees.ts";
 import type { GasWallet, SentRecord } from "./gas-wallet.ts";
+import { listHashes } from "./nonces.ts";
 import type { Priority, UsedNonce, Version } from "./nonces.ts";
 import { findReceipt, readReceipt } from "./receipts.ts";
 import type { Receipt, ReceiptDeps } from "./receipts.ts";
@@ -198,8 +199,7 @@ async function readMined(
     if (next <= used.nonce) return null;
   }
 
-  const hashes = used.versions.map(({ sent }) => sent.hash);
-  return findReceipt(hashes, rpc, signal);
+  return findReceipt(listHashes(used), rpc, signal);
 }
 
 const isSameCall = ({ call }: Version, { to, data }: Outgoing): boolean =>
@@ -213,7 +213,7 @@ function describeResult(
   first: SentRecord,
 ): SendResult {
   const own = used.versions.filter((version) => isSameCall(version, outgoing)).map(({ sent }) => sent.hash);
-  const hashes = outgoing.priority === "replace" ? used.versions.map(({ sent }) => sent.hash) : own;
+  const hashes = outgoing.priority === "replace" ? listHashes(used) : own;
 
   if (receipt !== null && hashes.includes(receipt.txHash))
     return { ...receipt, isEarlierCall: !own.includes(receipt.txHash) };

@@ -26,6 +26,8 @@ export class WaitingTransactions {
   readonly #deps: WaitingDeps;
   readonly #used = new Map<number, UsedNonce>();
   readonly #nonces: NonceReader;
+  /** The last one that was lost. It may still be mined, so its versions stay with its nonce. */
+  #lost: UsedNonce | undefined;
   #hasRecalled = false;
 
   constructor(deps: WaitingDeps) {
@@ -43,6 +45,7 @@ export class WaitingTransactions {
 
   /** For a transaction that the endpoint has lost. */
   forget(nonce: number): void {
+    this.#lost = this.#used.get(nonce);
     this.#used.delete(nonce);
   }
 
@@ -95,7 +98,7 @@ export class WaitingTransactions {
     const { nonce } = version.sent;
     const used = this.#used.get(nonce) ?? {
       nonce,
-      versions: [],
+      versions: this.#lost?.nonce === nonce ? this.#lost.versions : [],
       newest: version,
       pushes: 0,
       leftOut: 0,

@@ -1,9 +1,13 @@
-import { BrowserProvider, Network, Wallet, keccak256 } from "ethers";
+import { BrowserProvider, Network, computeAddress } from "ethers";
 import type { SigningKey } from "ethers";
 import { openEndpoint } from "../../committee/chain/endpoint.ts";
 import { ChainError } from "../../committee/chain/errors.ts";
-import { above, readFees, refusalOf } from "../../committee/chain/fees.ts";
-import { readOutcome } from "../../committee/chain/gas-wallet.ts";
+import { createGasWallet } from "../../committee/chain/gas-wallet.ts";
+import type { GasWallet } from "../../committee/chain/gas-wallet.ts";
+import { listHashes } from "../../committee/chain/nonces.ts";
+import type { SentStore, UsedNonce, WalletCall } from "../../committee/chain/nonces.ts";
+import { findReceipt } from "../../committee/chain/receipts.ts";
+import type { Receipt } from "../../committee/chain/receipts.ts";
 import { createRpc } from "../../committee/chain/rpc.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
@@ -70,8 +74,11 @@ export async function openChain(url: string): Promise<Chain> {
 const GAS_CAP = 2 ** 24;
 /** A transaction that waits longer offers too little. */
 const PATIENCE_MS = 90_000;
-/** Tenfold, at an eighth more each time. */
-const MOST_RAISES = 20;
+/** Tenfold, at a third more each time. */
+const MOST_RAISES = 8;
+/** Half an hour. */
+const MOST_WAITS = 20;
+const NO_STORE: SentStore = { recordSent: () => undefined, lastSent: () => null };
 const POLL_MS = [50, 100, 250, 500, 1_000] as const;
 
 /**
@@ -84,12 +91,12 @@ export function createSender(
   explain: (data: string) => string,
   clock: Clock = systemClock,
 ): Sender {
-  const wallet = new Wallet(key);
+  const address = computeAddress(key);
   const ask = (method: string, params: readonly unknown[]) => rpc.send(method, params, FOREVER);
 
   const estimate = async (title: string, call: object): Promise<number> => {
     try {
-      const gas = Number(await ask("eth_estimateGas", [{ from: wallet.address, ...call }]));
+      const gas = Number(await ask("eth_estimateGas", [{ from: address, ...call }]));
       const { gasLimit } = (await ask("eth_getBlockByNumber", ["latest", false])) as { gasLimit: string };
       // A chain that estimates more than the cap takes more: Amsterdam pays for new state above it.
       const most = gas > GAS_CAP ? Number(gasLimit) : Math.min(GAS_CAP, Number(gasLimit));
@@ -100,7 +107,7 @@ export function createSender(
     } catch (error) {
       if (error instanceof ChainError && /exceeds allowance/.test(error.message)) {
         throw new DeployError(
-          `"${title}" needs more gas than ${wallet.address} can pay for, or than this chain allows: ${error.message}. ` +
+          `"${title}" needs more gas than ${address} can pay for, or than this chain allows: ${error.message}. ` +
             "On geth --dev use the options in deployments/README.md.",
           error,
         );
@@ -112,17 +119,23 @@ export function createSender(
     }
   };
 
-  /** Whether one of them was mined, and went well; null while none is. */
-  const outcomeOf = async (hashes: readonly string[]): Promise<boolean | null> => {
-    for (const hash of hashes) {
-      const went = await readOutcome(hash, rpc, FOREVER);
-      if (went !== null) return went;
+  /** Null where no version of the transaction is mined in time. */
+  const waitForReceipt = async (used: UsedNonce, wallet: GasWallet): Promise<Receipt | null> => {
+    for (let waits = 0; waits < MOST_WAITS; waits++) {
+      const end = clock.now() + PATIENCE_MS;
+      for (let tries = 0; clock.now() < end; tries++) {
+        const receipt = await findReceipt(listHashes(used), rpc, FOREVER);
+        if (receipt !== null) return receipt;
+        await clock.sleep(POLL_MS[tries] ?? 1_000, FOREVER);
+      }
+
+      if (waits < MOST_RAISES) await wallet.push(used, FOREVER);
     }
     return null;
   };
 
   const nextNonce = async (): Promise<number> =>
-    Number(await ask("eth_getTransactionCount", [wallet.address, "latest"]));
+    Number(await ask("eth_getTransactionCount", [address, "latest"]));
 
   /** An endpoint behind a load balancer may have the receipt, and still answer from the block before. */
   const catchUp = async (nonce: number): Promise<void> => {
@@ -132,34 +145,29 @@ export function createSender(
   };
 
   return {
-    address: wallet.address,
+    address,
     send: async ({ title, to, data }) => {
-      const gasLimit = await estimate(title, { to, data });
-      const nonce = await nextNonce();
-      const hashes: string[] = [];
-      let fees = await readFees(chainId, rpc, FOREVER);
-      for (let raises = 0; raises < MOST_RAISES; raises++, fees = above(fees)) {
-        const signed = await wallet.signTransaction({ type: 2, chainId, nonce, to, data, gasLimit, ...fees });
-        try {
-          await ask("eth_sendRawTransaction", [signed]);
-        } catch (error) {
-          const refusal = refusalOf(error);
-          if (refusal === "too low" || refusal === "tip too low") continue;
-          if (refusal === "no money") {
-            throw new DeployError(`${wallet.address} cannot pay for "${title}": send it currency.`, error);
-          }
-          if (refusal !== "known") throw error;
-        }
-        hashes.push(keccak256(signed));
-        const end = clock.now() + PATIENCE_MS;
-        for (let tries = 0; clock.now() < end; tries++) {
-          const went = await outcomeOf(hashes);
-          if (went === true) return catchUp(nonce);
-          if (went === false) throw new DeployError(`"${title}" failed in ${hashes.join(" or ")}.`);
-          await clock.sleep(POLL_MS[tries] ?? 1_000, FOREVER);
-        }
-      }
-      throw new DeployError(`"${title}" is not mined: look at ${wallet.address}, then run this again.`);
+      const wallet = createGasWallet(key, chainId, rpc, NO_STORE);
+      const call: WalletCall = {
+        round: 0n,
+        to: (to ?? null) as WalletCall["to"],
+        data: data as WalletCall["data"],
+        gas: BigInt(await estimate(title, { to, data })),
+        hasPostingGas: true,
+        priority: "replace",
+      };
+
+      const sent = await wallet.submit(call, undefined, FOREVER).catch((error: unknown) => {
+        if (!(error instanceof ChainError) || error.code !== "NO_GAS_MONEY") throw error;
+        throw new DeployError(`${address} cannot pay for "${title}": send it currency.`, error);
+      });
+      const used = sent && wallet.find(sent.nonce);
+      const receipt = used && (await waitForReceipt(used, wallet));
+
+      if (!used || !receipt)
+        throw new DeployError(`"${title}" is not mined: look at ${address}, then run this again.`);
+      if (receipt.outcome === "reverted") throw new DeployError(`"${title}" failed in ${receipt.txHash}.`);
+      await catchUp(used.nonce);
     },
   };
 }

@@ -185,7 +185,7 @@ export class ProtectionKeeper implements LoanKeeper {
   #findStoppage(desk: Desk): Stoppage | undefined {
     const { sender } = this.#parts;
     if (this.#deps.config.dryRun) return "DryRun";
-    return this.#passes.listProblems(desk)[0]?.stoppage ?? (sender.waits.isStuck ? "Unmined" : undefined);
+    return this.#passes.listProblems(desk)[0]?.stoppage ?? (sender.isStuck ? "Unmined" : undefined);
   }
 
   async #look(): Promise<void> {

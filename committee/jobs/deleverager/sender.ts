@@ -1,6 +1,5 @@
 import { MaxUint256 } from "ethers";
 import { ChainError } from "../../chain/errors.ts";
-import { findLowestCeiling } from "../../chain/fee-cap.ts";
 import { findReceipt } from "../../chain/receipts.ts";
 import type { Receipt } from "../../chain/receipts.ts";
 import type { Rpc } from "../../chain/rpc.ts";
@@ -11,8 +10,13 @@ import type { Logger } from "../../lib/logger.ts";
 import type { Metrics } from "../../lib/metrics.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import type { Block } from "../../chain/chain-reader.ts";
+import { listHashes } from "../../chain/nonces.ts";
+import type { UsedNonce, Version } from "../../chain/nonces.ts";
+import { SendingHealth } from "../../chain/sending-health.ts";
 import { describePlan, lacksApproval, planBatch } from "./batch-plan.ts";
 import type { Bookkeeper, Sent } from "./bookkeeper.ts";
+import { readRefusal } from "./cap-refusal.ts";
+import type { Refusal } from "./cap-refusal.ts";
 import type { Desk } from "./desk.ts";
 import { callRepayLoans, createSimulator, encodeCreation, findExecutor } from "./executor.ts";
 import type { Failures } from "./failures.ts";
@@ -27,8 +31,6 @@ import type { Stock } from "./reserves.ts";
 import type { Survey } from "./survey.ts";
 import { Trials } from "./trials.ts";
 import type { TriedPlan } from "./trials.ts";
-import { WaitRecord } from "./waiting.ts";
-import type { Waiting } from "./waiting.ts";
 
 export interface SenderDeps extends SendDeps {
   readonly rpc: Rpc;
@@ -42,13 +44,6 @@ export interface SenderDeps extends SendDeps {
 /** `again`: the account has changed since the look's block, so another pass has to plan afresh. `batch`: one was sent, or waits. */
 export type Progress = "again" | "batch" | null;
 
-/** What a refusal for the cap on fees has taught. */
-interface Refusal {
-  readonly fittingGas: number;
-  /** The price that did not fit was that of replacing the account's own waiting transaction. */
-  readonly isBlocked: boolean;
-}
-
 /** A batch that the endpoint refuses for its cap on fees is packed anew, up to so many times in a look. */
 const MOST_PACKINGS = 3;
 
@@ -56,28 +51,35 @@ const MOST_PACKINGS = 3;
 export class Sender {
   /** Null until it is found or created. */
   executor: Hex | null = null;
-  readonly waits: WaitRecord;
-  readonly #deps: SenderDeps;
-  #waiting: Waiting | null = null;
+  readonly #deps: SenderDeps & { readonly sending: SendingHealth };
+  /** What each version of a transaction was sent for. */
+  readonly #purposes = new WeakMap<Version, Sent>();
+  /** The wallet's record of the last transaction, until that is booked. */
+  #unbooked: UsedNonce | undefined;
+  /** Whether a loan still needs it. If not, looks do not ask what became of it until they have something to send. */
+  #isNeeded = false;
   #hasSearched = false;
   #isFirstReserved = false;
   /** Where this look buys collateral: the account's nonce at the block whose holdings it has counted. */
   #purchaseNonce: number | undefined;
 
   constructor(deps: SenderDeps) {
-    this.#deps = deps;
-    this.waits = new WaitRecord(deps.clock);
+    this.#deps = { ...deps, sending: deps.sending ?? new SendingHealth(deps.clock) };
+  }
+
+  get isStuck(): boolean {
+    return this.#deps.sending.isStuck(this.#deps.wallet.address);
   }
 
   /** Books a transaction that was mined after the wait for it had ended. */
   async settle(signal: AbortSignal): Promise<void> {
-    if (this.#waiting?.isGivenUp === false) await this.#bookWaiting(signal);
+    if (this.#isNeeded) await this.#bookWaiting(signal);
   }
 
   /** Nothing is left to send. What waits still is harmless, and the next transaction replaces it. */
   giveUp(): void {
-    if (this.#waiting !== null) this.#waiting.isGivenUp = true;
-    this.waits.noteNothingToSend();
+    this.#isNeeded = false;
+    this.#deps.sending.noteNothingToSend(this.#deps.wallet.address);
   }
 
   /** Looks for an executor that this account has created before, and for what its failures have cost. */
@@ -101,7 +103,7 @@ export class Sender {
     const { rpc, wallet, log, failures, dryRun } = this.#deps;
     const { executor } = this;
     // A replacement keeps the order of the batch that it replaces.
-    if (this.#waiting?.isGivenUp !== false) this.#isFirstReserved = !this.#isFirstReserved;
+    if (!this.#isNeeded) this.#isFirstReserved = !this.#isFirstReserved;
 
     const rules = { failures, sellers: this.#listSellers(), isFirstReserved: this.#isFirstReserved };
     const plans = planBatch(survey, desk, new Set(), rules);
@@ -130,9 +132,9 @@ export class Sender {
    * loans, whose orders the executor then skips (K6).
    */
   #listSellers(): ReadonlySet<Hex> | null {
-    if (this.#waiting?.isGivenUp !== false) return null;
+    if (!this.#isNeeded || this.#unbooked === undefined) return null;
 
-    const orders = [...this.#waiting.versions.values()].flatMap((sent) => sent.orders);
+    const orders = this.#unbooked.versions.flatMap((version) => this.#purposes.get(version)?.orders ?? []);
     const sellers = orders.filter(({ plan }) => isPurchase(plan)).map(({ order }) => order.borrower);
     return sellers.length === 0 ? null : new Set(sellers);
   }
@@ -155,7 +157,8 @@ export class Sender {
     survey: Survey,
     desk: Desk,
   ): Promise<Progress> {
-    const findMostGas = (): number => Number(this.#deps.wallet.findMostGas(desk.cost.fees) ?? Infinity);
+    const { wallet, sending } = this.#deps;
+    const findMostGas = (): number => Number(wallet.findMostGas(desk.cost.fees) ?? Infinity);
     const isOverCap = (): boolean => [...survey.holdups.values()].some(isDueToFeeCap);
     let refusal: Refusal = { fittingGas: Infinity, isBlocked: false };
 
@@ -163,7 +166,7 @@ export class Sender {
       let batch = await pack(Math.min(findMostGas(), refusal.fittingGas));
       // Only the endpoint can tell whether its cap has been raised since it last refused.
       if (batch === null && packing === 1 && isOverCap()) batch = await pack(Infinity);
-      if (batch === null && refusal.isBlocked) this.waits.noteUnmined();
+      if (batch === null && refusal.isBlocked) sending.noteOutbid(wallet.address, executor);
       if (batch === null) return refusal.isBlocked ? "batch" : null;
 
       const { orders, gasLimit, mostWeiPerGas } = batch;
@@ -224,50 +227,39 @@ export class Sender {
     call: Pick<Outgoing, "to" | "data" | "gas" | "mostWeiPerGas" | "plannedAtNonce">,
     sent: Sent,
   ): Promise<boolean> {
+    const { wallet, sending, log } = this.#deps;
     const { cost, at } = sent.desk;
-    const onSent: Outgoing["onSent"] = ({ hash, nonce }) => {
-      this.#noteSent(hash, nonce, sent);
+    const onSent: Outgoing["onSent"] = ({ hash: txHash, nonce }) => {
+      if (this.#isNeeded && this.#unbooked?.nonce === nonce)
+        log.warn(
+          { event: "deleverager.replaced", nonce, txHash },
+          "A waiting transaction of the keeper is replaced.",
+        );
+
+      this.#unbooked = wallet.find(nonce);
+      this.#isNeeded = true;
     };
 
     const outgoing = { ...call, priority: "replace", fees: cost.fees, waitBlocks: 1, onSent } as const;
-    const result = await sendAndWait(outgoing, this.#deps, at.signal).catch((error: unknown) => {
-      if (!at.signal.aborted) this.waits.noteRefused(error);
-      throw error;
+    const result = await sendAndWait(outgoing, this.#deps, at.signal).finally(() => {
+      for (const version of this.#unbooked?.versions ?? [])
+        if (!this.#purposes.has(version)) this.#purposes.set(version, sent);
     });
-    if (result.outcome === "busy" || result.outcome === "pending") this.waits.noteUnmined();
-    if (result.outcome === "busy") return false;
-    if (result.outcome === "pending") {
-      const { versions } = this.#waiting ?? {};
-      for (const hash of result.hashes) versions?.set(hash, versions.get(hash) ?? sent);
-      return false;
-    }
+    if (result.outcome === "busy") sending.noteOutbid(wallet.address, call.to);
+    if (result.outcome === "busy" || result.outcome === "pending") return false;
 
-    this.#book(result, this.#waiting?.versions.get(result.txHash) ?? sent);
+    this.#book(result);
     return result.outcome === "mined";
-  }
-
-  #noteSent(txHash: Hex, nonce: number, sent: Sent): void {
-    const earlier = this.#waiting?.nonce === nonce ? this.#waiting : null;
-    if (earlier?.isGivenUp === false)
-      this.#deps.log.warn(
-        { event: "deleverager.replaced", nonce, txHash },
-        "A waiting transaction of the keeper is replaced.",
-      );
-
-    this.#waiting = { nonce, versions: new Map(earlier?.versions).set(txHash, sent), isGivenUp: false };
   }
 
   /** Resolves with whether what waited has been mined. It takes one request while it has not. */
   async #bookWaiting(signal: AbortSignal): Promise<boolean> {
-    const waiting = this.#waiting;
-    if (waiting === null || (await this.#readNonce("latest", signal)) <= waiting.nonce) return false;
+    const used = this.#unbooked;
+    if (used === undefined || (await this.#readNonce("latest", signal)) <= used.nonce) return false;
 
-    const receipt = await findReceipt([...waiting.versions.keys()], this.#deps.rpc, signal);
-    const sent = receipt === null ? undefined : waiting.versions.get(receipt.txHash);
-    if (receipt === null || sent === undefined) return false;
-
-    this.#book(receipt, sent);
-    return true;
+    const receipt = await findReceipt(listHashes(used), this.#deps.rpc, signal);
+    if (receipt !== null) this.#book(receipt);
+    return receipt !== null;
   }
 
   async #readNonce(block: "latest" | { readonly blockHash: Hex }, signal: AbortSignal): Promise<number> {
@@ -275,25 +267,20 @@ export class Sender {
     return Number(await rpc.send("eth_getTransactionCount", [wallet.address, block], signal));
   }
 
-  #book(receipt: Receipt, sent: Sent): void {
+  #book(receipt: Receipt): void {
+    const { wallet, sending, bookkeeper } = this.#deps;
     const { outcome, contractAddress: executor, txHash } = receipt;
-    this.#waiting = null;
-    this.waits.noteMined();
+    const version = this.#unbooked?.versions.find(({ sent }) => sent.hash === txHash);
+    const purpose = version && this.#purposes.get(version);
+
+    this.#unbooked = undefined;
+    this.#isNeeded = false;
+    sending.noteMined(wallet.address, version?.call?.to ?? null);
 
     if (outcome === "mined" && executor !== null) {
       this.executor = executor;
       this.#deps.log.info({ event: "deleverager.created", executor, txHash }, "The keeper has its executor.");
     }
-    this.#deps.bookkeeper.book(receipt, sent, this.executor);
+    if (purpose !== undefined) bookkeeper.book(receipt, purpose, this.executor);
   }
-}
-
-function readRefusal({ data }: ChainError, gasLimit: number, { cost }: Desk): Refusal {
-  const { capWei, ceiling } = data as Readonly<Record<"capWei" | "ceiling", bigint>>;
-  const fittingGas = Number(capWei / (ceiling + 1n));
-
-  return {
-    fittingGas: fittingGas < gasLimit ? fittingGas : 0.9 * gasLimit,
-    isBlocked: ceiling > findLowestCeiling(cost.fees),
-  };
 }
