@@ -80,6 +80,10 @@ class FailoverRpc implements ChainReader {
     return this.#slots.filter(({ isWell }) => isWell).length;
   }
 
+  canSpare(endpoint: Endpoint): boolean {
+    return this.#slots.some((slot) => slot.endpoint === endpoint && slot.isSpare);
+  }
+
   /**
    * One request to the first endpoint that answers it. An endpoint that fails is put last for a while; one that asks to
    * be left alone is, and the request waits some seconds for it where there is no other. Of answers that equal `nothing`

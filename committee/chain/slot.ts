@@ -16,6 +16,8 @@ export interface SlotDeps {
 
 const FIRST_WAIT_MS = 1_000;
 const LONGEST_WAIT_MS = 60_000;
+/** For so long after an endpoint has limited requests, it serves only the node's own jobs. */
+const RESERVED_MS = 10_000;
 
 /** Why an endpoint is left alone. */
 const REASONS = {
@@ -84,6 +86,14 @@ export class Slot {
   /** Whether it is fit to take a transaction. A limit on reads says nothing about that. */
   get isReachable(): boolean {
     return this.#standing === "current" && this.#rests.quarantined.until <= this.#deps.clock.now();
+  }
+
+  /** Whether the web app's visitors may use it. */
+  get isSpare(): boolean {
+    const { until } = this.#rests.paused;
+    const isReserved = until > 0 && this.#deps.clock.now() < until + RESERVED_MS;
+
+    return this.givesHeads && !this.#isUnproven && !isReserved;
   }
 
   /** What is wrong with its chain, as a sentence; null where nothing is. */

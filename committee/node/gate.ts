@@ -2,6 +2,7 @@ import { createGasWallet } from "../chain/gas-wallet.ts";
 import type { GateConfig } from "../config/gate.ts";
 import { CancelKeeper } from "../jobs/governance/cancel.ts";
 import { openGatePage } from "../page/gate.ts";
+import { openVisitorAccess } from "../page/access.ts";
 import { RULES_HASH } from "../proposals/rules-hash.ts";
 import { createBookReader } from "../proposals/simulation/loans.ts";
 import { assembleChain, openChainParts, withMulticall } from "./chain-parts.ts";
@@ -28,6 +29,7 @@ const GATE_JOBS = {
     servePage(() =>
       openGatePage({
         ...deps,
+        ...openVisitorAccess(deps, node),
         checks: () => listPublicChecks(node),
         watched: () => node.running.watch?.watched,
       }),

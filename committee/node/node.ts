@@ -11,6 +11,7 @@ import { assembleVaults } from "../jobs/hooks/vaults/keeper.ts";
 import { Vitals } from "./vitals.ts";
 import { assembleNetwork } from "../consensus/network/exchange.ts";
 import { openPage } from "../page/state.ts";
+import { openVisitorAccess } from "../page/access.ts";
 import { assemble } from "./parts.ts";
 import type { NodeDeps, NodeParts } from "./parts.ts";
 import { ProposalWatch } from "./proposal-watch.ts";
@@ -64,6 +65,7 @@ export const MEMBER_JOBS = {
     servePage(() =>
       openPage({
         ...deps,
+        ...openVisitorAccess(deps, node),
         keeper: node.running.keeper,
         checks: () => listPublicChecks(node),
         lastRound: () => rounds.last,

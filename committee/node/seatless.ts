@@ -7,6 +7,7 @@ import { listPublicChecks, openKeeper, openTripwires, servePage } from "./jobs.t
 import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
 import { RemoteKey } from "../lib/keys/keys.ts";
 import { openSeatlessPage } from "../page/seatless.ts";
+import { openVisitorAccess } from "../page/access.ts";
 import { RunningNode } from "./running-node.ts";
 
 export type SeatlessDeps = ChainDeps<SeatlessConfig>;
@@ -22,6 +23,7 @@ const SEATLESS_JOBS = {
     servePage(() =>
       openSeatlessPage({
         ...deps,
+        ...openVisitorAccess(deps, node),
         keeper: node.running.keeper,
         checks: () => listPublicChecks(node),
         tripwires: () => node.running.tripwires?.state,

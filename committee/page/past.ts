@@ -142,6 +142,7 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
   let read = kept === null ? null : (JSON.parse(kept) as Read);
   /** The same with the events of the unsettled blocks, which are not stored. */
   let shown = read;
+  let shownAt: Hex | null = null;
 
   const begin = async (head: Block, last: bigint, since: bigint, signal: AbortSignal): Promise<Read> => {
     const first = await findSnapshotBlock(rpc, head, since, signal);
@@ -182,6 +183,8 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
     async readOn(): Promise<void> {
       const signal = AbortSignal.timeout(LONGEST_MS);
       const head = await rpc.head(signal);
+      if (head.hash === shownAt) return;
+
       const last = head.number - BigInt(confirmations);
       const since = head.timestamp - BigInt(HOURS * HOUR);
       const known = (read ??= await begin(head, last, since, signal));
@@ -202,6 +205,7 @@ function createScoreReader({ rpc, store, config }: Pick<NodeDeps, "rpc" | "store
 
       shown = structuredClone(known);
       for (const log of newest) take(log, shown);
+      shownAt = head.hash;
     },
   };
 }

@@ -59,7 +59,7 @@ export async function readService(
   const block = at.blockHash === seen.hash ? seen : await readBlockOf(at, rpc);
   if (block === null || isHanging || looks.isBehind(block)) return describeStoppage("Behind");
 
-  const desk = await reader.readDesk(await reader.readMoment(Number(block.timestamp), at), executor);
+  const desk = await reader.readDesk(await reader.readMoment(Number(block.timestamp), at), executor, rpc);
   const assessment = await assessLoan(borrower, terms, desk, { ...assessor, block: block.number });
   const stoppage = findStoppage(desk);
   return stoppage === undefined

@@ -77,8 +77,8 @@ export class DeskReader {
   }
 
   /** Rejects with a sentence where the price of gas is unknown. */
-  async readDesk(moment: Moment, executor: Hex | null): Promise<Desk> {
-    const { settings, config, rpc, account, alerts } = this.#deps;
+  async readDesk(moment: Moment, executor: Hex | null, rpc = this.#deps.rpc): Promise<Desk> {
+    const { settings, config, account, alerts } = this.#deps;
     const { served, reserves, at } = moment;
     const [stocks, cost, gasMoney] = await Promise.all([
       readStocks(reserves, { pool: served.pool, account, executor: executor ?? account }, at),

@@ -172,7 +172,8 @@ export class ProtectionKeeper implements LoanKeeper {
 
     return readService(borrower, terms, at, {
       ...surveyor,
-      rpc: this.#deps.rpc,
+      // What a visitor asks for counts against the visitors' share of the requests.
+      rpc: "send" in at.reader ? (at.reader as Rpc) : this.#deps.rpc,
       looks,
       backlog,
       reader,

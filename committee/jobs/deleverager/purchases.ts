@@ -76,14 +76,16 @@ export class Purchases {
   }
 
   async #findLots(stock: Stock, desk: Desk, block: bigint): Promise<readonly Lot[] | null> {
-    const { clock } = this.#deps;
+    const { clock, rpc } = this.#deps;
     const { asset, balance } = stock;
     const known = this.#holdings.get(asset);
     if (known?.balance === balance) return known.lots;
     if (clock.now() - (this.#failedAt.get(asset) ?? -Infinity) < RETRY_MS) return null;
 
     const earlier = known !== undefined && known.block < block ? known : undefined;
-    const lots = await this.#readLots(stock, earlier, desk, block).catch((error: unknown) => {
+    // A failure holds up purchases, so this never goes through the limited reader of a visitor.
+    const own = { ...desk, at: { ...desk.at, reader: rpc } };
+    const lots = await this.#readLots(stock, earlier, own, block).catch((error: unknown) => {
       if (error instanceof ChainError || error instanceof MarketError) return null;
       throw error;
     });

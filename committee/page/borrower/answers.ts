@@ -1,5 +1,4 @@
 import type { Block } from "../../chain/chain-reader.ts";
-import type { Rpc } from "../../chain/rpc.ts";
 import type { PoolConfig } from "../../config.ts";
 import { deleveragerAbi } from "../../lib/abi.ts";
 import type { Clock } from "../../lib/clock.ts";
@@ -13,6 +12,7 @@ import { describeStoppage } from "../../jobs/deleverager/service.ts";
 import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import { refuse } from "../report.ts";
+import type { VisitorAccess } from "../access.ts";
 import { listSuspicions } from "./alarm.ts";
 import type { Suspicions } from "./alarm.ts";
 import { createPoolReader, describeAavePool } from "./loans.ts";
@@ -29,13 +29,12 @@ const MOST_BEHIND = { blocks: 2n, seconds: 4n };
 const LONGEST_MS = 45_000;
 
 /** All that "My loan" needs. None of it takes a seat on a committee. */
-export interface LoanRouteDeps {
+export interface LoanRouteDeps extends VisitorAccess {
   readonly config: {
     readonly chain: { readonly multicall: Hex };
     readonly pools: readonly PoolConfig[];
     readonly deleverager?: { readonly address: Hex } | undefined;
   };
-  readonly rpc: Rpc;
   readonly log: Logger;
   readonly clock: Pick<Clock, "now">;
   /** The node's own. */
@@ -96,9 +95,10 @@ function isSuperseded(last: Reading, head: Block, suspicions: Suspicions): boole
 
 /** Answers GET /api/loan. An address is read once a block, however many ask about it. */
 export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowledge: Knowledge<More>) {
-  const { clock } = deps;
-  const readHead = createHeadReader(deps);
-  const readAnswer = createAnswerReader(deps, knowledge);
+  const { clock, loanShare } = deps;
+  const limited = { ...deps, rpc: loanShare?.rpc ?? deps.rpc };
+  const readHead = createHeadReader(limited);
+  const readAnswer = createAnswerReader(limited, knowledge);
   const readings = new Map<Hex, Reading>();
   const turns = new ReadingTurns();
 
@@ -114,6 +114,8 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
 
     const last = readings.get(address);
     if (last !== undefined && (last.isPending || isCurrent(last, head, suspicions))) return last;
+
+    if (loanShare?.isUsedUp() === true) turns.hold(now);
     if (!turns.take(address, now))
       return last ?? refuse("This node is asked about many loans, so this one waits for its turn.");
 

@@ -14,6 +14,12 @@ export class ReadingTurns {
   #readings = MOST_READINGS;
   #countedAt = -Infinity;
 
+  /** Takes away the readings that were saved up. The queue keeps its order. */
+  hold(nowMs: number): void {
+    this.#readings = 0;
+    this.#countedAt = nowMs;
+  }
+
   /** Whether the address may be read now. If not, it waits in the queue for as long as somebody keeps asking. */
   take(address: Hex, nowMs: number): boolean {
     this.#readings = Math.min(

@@ -24,6 +24,14 @@ const listAddresses = (count: number, from = 0): Hex[] =>
   Array.from({ length: count }, (_, i) => `0x${from + i}` as const);
 
 describe("The turns in which loans are read", () => {
+  it("gives no reading while it is held, and the next one to who has waited longest", () => {
+    const turns = new ReadingTurns();
+    turns.hold(0);
+
+    expect([turns.take("0x1", 0), turns.take("0x2", 0)]).to.deep.equal([false, false]);
+    expect([turns.take("0x2", 750), turns.take("0x1", 750)]).to.deep.equal([false, true]);
+  });
+
   it("let a single borrower read every second", () => {
     expect(play(100, () => []).borrower).to.equal(100);
   });

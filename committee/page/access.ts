@@ -1,0 +1,154 @@
+// How the web app's visitors reach the chain, without taking the endpoints from the node's own jobs.
+import type { Block } from "../chain/chain-reader.ts";
+import type { Endpoint } from "../chain/endpoint.ts";
+import { ChainError } from "../chain/errors.ts";
+import { findHeadGapMs } from "../chain/heads.ts";
+import { createRpc } from "../chain/rpc.ts";
+import type { Rpc } from "../chain/rpc.ts";
+import type { Clock } from "../lib/clock.ts";
+import { silentLogger } from "../lib/logger.ts";
+import { hostOf } from "../lib/secrets.ts";
+import type { ChainHealth } from "../node/chain-health.ts";
+import type { ChainDeps } from "../node/chain-parts.ts";
+
+export interface VisitorAccess {
+  /** For what all visitors see alike. */
+  readonly rpc: Rpc;
+  /** For single loans, of which strangers can ask for any number. */
+  readonly loanShare?: { readonly rpc: Rpc; readonly isUsedUp: () => boolean };
+}
+
+interface AccessDeps extends Pick<ChainDeps, "rpc" | "endpoints" | "clock" | "metrics" | "pollMs"> {
+  readonly config: { readonly chain: { readonly chainId: number } };
+}
+
+interface Follower {
+  readonly head: Block | null;
+  readonly chainHealth: Pick<ChainHealth, "headAgeMs" | "healthyEndpoints">;
+}
+
+/** A node whose blocks are pushed confirms its head every 20 seconds. */
+const TRUSTED_HEAD_MS = 25_000;
+/** A failure, and a head that was read for visitors, are repeated to everybody for so long. */
+const REPEATED_MS = 2_000;
+const MOST_KEPT_ANSWERS = 500;
+/** Loans get so many requests in a second, or in `pollMs` if that is shorter, and so many at once after a pause. */
+const LOAN_REQUESTS = 5;
+const LOAN_BURST = 20;
+
+/**
+ * Visitors see the block that the node follows, and each of their requests is sent once in that block. They have readers of
+ * their own, so no job waits behind them, and their failures put no endpoint in quarantine for the jobs.
+ */
+export function openVisitorAccess(deps: AccessDeps, node: Follower): VisitorAccess {
+  const { config, clock, pollMs } = deps;
+  const areRequestsFree = findHeadGapMs(pollMs) === 0;
+  if (areRequestsFree) return { rpc: deps.rpc };
+
+  const readHead = createHeadReader(deps, node);
+  const limit = createRateLimit(clock, Math.min(pollMs, 1_000) / LOAN_REQUESTS);
+
+  const connect = (waitForTurn?: (signal: AbortSignal) => Promise<void>): Rpc => {
+    const answers = new SharedAnswers(clock);
+    const endpoints = deps.endpoints.map((endpoint, index): Endpoint => ({
+      ...endpoint,
+      send: (method, params, signal) =>
+        answers.share(JSON.stringify([index, method, params]), async () => {
+          await waitForTurn?.(signal);
+          return sendIfSpare(endpoint, deps, method, params, signal);
+        }),
+    }));
+
+    const head = async (signal: AbortSignal): Promise<Block> => {
+      const block = await readHead(signal);
+      answers.moveTo(block);
+      return block;
+    };
+
+    const rpc = createRpc({
+      endpoints,
+      chainId: config.chain.chainId,
+      clock,
+      log: silentLogger,
+      onFailure: () => undefined,
+    });
+    return Object.assign(rpc, { head });
+  };
+
+  return { rpc: connect(), loanShare: { rpc: connect(limit.waitForTurn), isUsedUp: limit.isUsedUp } };
+}
+
+function sendIfSpare(
+  endpoint: Endpoint,
+  { rpc, metrics }: AccessDeps,
+  ...request: Parameters<Endpoint["send"]>
+): Promise<unknown> {
+  if (!rpc.canSpare(endpoint))
+    throw new ChainError("NO_ENDPOINT", "This node has no endpoint to spare for visitors just now.");
+
+  metrics.count("breakwater_endpoint_requests_total", { host: hostOf(endpoint.url), method: request[0] });
+  return endpoint.send(...request);
+}
+
+/** A head that no endpoint has confirmed lately must not pass for the newest one. */
+function createHeadReader({ rpc, clock }: AccessDeps, node: Follower): Rpc["head"] {
+  let last: { readonly head: Promise<Block>; readonly until: number } | null = null;
+
+  return (signal) => {
+    const { headAgeMs, healthyEndpoints } = node.chainHealth;
+    if (node.head !== null && headAgeMs <= TRUSTED_HEAD_MS && healthyEndpoints > 0)
+      return Promise.resolve(node.head);
+
+    if (last === null || clock.now() >= last.until)
+      last = { head: rpc.head(signal), until: clock.now() + REPEATED_MS };
+    return last.head;
+  };
+}
+
+function createRateLimit(clock: Clock, spacingMs: number) {
+  let nextAt = -Infinity;
+
+  return {
+    isUsedUp: (): boolean => nextAt > clock.now(),
+    waitForTurn: async (signal: AbortSignal): Promise<void> => {
+      const now = clock.now();
+      const turnAt = Math.max(nextAt, now - (LOAN_BURST - 1) * spacingMs);
+      nextAt = turnAt + spacingMs;
+
+      if (turnAt > now) await clock.sleep(turnAt - now, signal);
+    },
+  };
+}
+
+/** The answers within one block, by their requests. */
+class SharedAnswers {
+  readonly #clock: Clock;
+  readonly #kept = new Map<string, { readonly answer: Promise<unknown>; until: number }>();
+  #blockHash = "";
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  moveTo({ hash }: Block): void {
+    if (hash !== this.#blockHash) this.#kept.clear();
+    this.#blockHash = hash;
+  }
+
+  /** Each caller gets a copy, which it may change. */
+  async share(request: string, ask: () => Promise<unknown>): Promise<unknown> {
+    const known = this.#kept.get(request);
+    if (known !== undefined && this.#clock.now() < known.until) return structuredClone(await known.answer);
+
+    const entry = { answer: ask(), until: Infinity };
+    if (this.#kept.size >= MOST_KEPT_ANSWERS) this.#kept.clear();
+    this.#kept.set(request, entry);
+
+    try {
+      return structuredClone(await entry.answer);
+    } catch (error) {
+      entry.until = this.#clock.now() + REPEATED_MS;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import { expect } from "chai";
+import { createMetrics } from "../../../committee/lib/metrics.ts";
+import { openVisitorAccess } from "../../../committee/page/access.ts";
+import { NEVER, aReading, endReadings } from "../../fixtures/endpoints/withProviders.ts";
+
+const LIMITED = { status: 429, text: "Too many requests" };
+
+async function anAccess() {
+  const reading = await aReading(1);
+  const node = { head: await reading.rpc.head(NEVER), chainHealth: { headAgeMs: 0, healthyEndpoints: 1 } };
+  const deps = {
+    ...reading,
+    config: { chain: { chainId: 1 } },
+    metrics: createMetrics("node"),
+    pollMs: 1_000,
+  };
+  const { rpc: visitors, loanShare } = openVisitorAccess(deps, node);
+
+  const ask = (rpc = visitors, account = 0): Promise<unknown> =>
+    rpc.send("eth_getBalance", [account], NEVER).catch(String);
+
+  return { ...reading, provider: reading.providers[0]!, node, visitors, loans: loanShare!, ask };
+}
+
+describe("The visitors' access to the chain", () => {
+  afterEach(endReadings);
+
+  it("sends a request once in a block, and again in the next", async () => {
+    const { provider, rpc, node, visitors, ask } = await anAccess();
+
+    for (const count of [1, 2]) {
+      await visitors.head(NEVER);
+      await Promise.all([ask(), ask()]);
+      await ask();
+      expect(provider.count("eth_getBalance")).to.equal(count);
+
+      provider.mine();
+      node.head = await rpc.head(NEVER);
+    }
+  });
+
+  it("gives the node's head only while that is confirmed", async () => {
+    const { provider, node, visitors } = await anAccess();
+    provider.faults = () => "hang-up";
+    expect(await visitors.head(NEVER)).to.equal(node.head);
+
+    node.chainHealth.headAgeMs = 30_000;
+    expect(await visitors.head(NEVER).catch(String)).to.include("cannot be asked");
+  });
+
+  it("repeats a failure only for a moment, and does not hold it against the jobs' endpoint", async () => {
+    const { provider, rpc, clock, ask } = await anAccess();
+    provider.faults = () => "hang-up";
+    await ask();
+    provider.faults = () => null;
+
+    expect(await ask()).to.include("cannot be asked");
+    expect(rpc.healthy).to.equal(1);
+
+    clock.time += 2_000;
+    expect(await ask()).to.equal("0x1");
+  });
+
+  it("makes loans wait for their share, but neither the jobs nor the other views", async () => {
+    const { rpc, clock, loans, ask } = await anAccess();
+    expect(loans.isUsedUp()).to.equal(false);
+
+    for (let account = 0; account < 70; account++) await ask(loans.rpc, account);
+    expect(loans.isUsedUp()).to.equal(true);
+
+    expect([await ask(rpc), await ask()]).to.deep.equal(["0x1", "0x1"]);
+    expect(clock.time).to.equal(10_000);
+  });
+
+  it("leaves an endpoint to the jobs for a while after it has limited them", async () => {
+    const { provider, rpc, clock, ask } = await anAccess();
+    provider.faults = () => (provider.count("eth_getBalance") === 1 ? LIMITED : null);
+
+    expect(await ask(rpc)).to.equal("0x1");
+    expect(await ask()).to.include("no endpoint to spare");
+
+    clock.time += 10_000;
+    expect(await ask()).to.equal("0x1");
+  });
+});
