@@ -65,9 +65,15 @@ const soon = (signal: AbortSignal): AbortSignal => AbortSignal.any([signal, Abor
 export const wordsOf = (error: unknown): string =>
   error instanceof Error && error.name === "Error" ? error.message : SILENT;
 
+const WAS_HIDDEN = "This tab was hidden, and is asking the node again.";
+/** What was read before a tab was hidden for so long no longer counts as current. */
+const LONG_HIDDEN_MS = 30_000;
+/** A retry often follows a transaction, whose block the node may see only a moment later. */
+const FOLLOW_UP_MS = 2_500;
+
 /**
  * Reads now, and again after each pause until a reading resolves with false. `retry` begins it anew, for whoever asks for
- * another try.
+ * another try. A hidden tab reads nothing until it is shown.
  */
 function useReading(
   pauseMs: number,
@@ -81,7 +87,24 @@ function useReading(
     let timer: ReturnType<typeof setTimeout> | undefined;
     // One lost answer is no news, unless it is the first.
     let isSilent = true;
-    const readOn = async () => {
+    let nextPauseMs = turn === 0 ? pauseMs : Math.min(pauseMs, FOLLOW_UP_MS);
+
+    const readOnceShown = (): void => {
+      const hiddenAt = Date.now();
+      const resume = (): void => {
+        if (Date.now() - hiddenAt >= LONG_HIDDEN_MS) setTrouble(WAS_HIDDEN);
+        void readOn();
+      };
+
+      document.addEventListener("visibilitychange", resume, { once: true, signal: stop.signal });
+    };
+
+    const readOn = async (): Promise<void> => {
+      if (document.hidden) {
+        readOnceShown();
+        return;
+      }
+
       let goesOn = true;
       try {
         goesOn = await read();
@@ -92,7 +115,8 @@ function useReading(
         if (isSilent) setTrouble(wordsOf(error));
         isSilent = true;
       }
-      if (goesOn && !stop.signal.aborted) timer = setTimeout(() => void readOn(), pauseMs);
+      if (goesOn && !stop.signal.aborted) timer = setTimeout(() => void readOn(), nextPauseMs);
+      nextPauseMs = pauseMs;
     };
     void readOn();
     return () => {

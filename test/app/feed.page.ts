@@ -1,3 +1,4 @@
+import { expect } from "chai";
 import { aMarket, aState } from "./aState.ts";
 import { hurry, says, visit } from "./browser.ts";
 
@@ -21,6 +22,30 @@ describe("What the page does when news stops", () => {
         await says(page, "This score is 3 h old. It says nothing about now.");
       },
     );
+  });
+
+  it("asks nothing while its tab is hidden, and calls the old answer outdated until there is a new one", () => {
+    const later = Promise.withResolvers<object>();
+    let asked = 0;
+    const routes = { "/api/state": () => (++asked === 1 ? Promise.resolve(aState()) : later.promise) };
+
+    return visit({ routes, prepare: (page) => page.clock.install() }, async (page) => {
+      const setHidden = (isHidden: boolean): Promise<void> =>
+        page.evaluate((value) => {
+          Object.defineProperty(document, "hidden", { value, configurable: true });
+          document.dispatchEvent(new Event("visibilitychange"));
+        }, isHidden);
+
+      await says(page, "Open votes");
+      await setHidden(true);
+      await page.clock.runFor(10 * nextAnswer);
+      expect(asked).to.equal(1);
+
+      await setHidden(false);
+      await says(page, /This tab was hidden/);
+      later.resolve(aState());
+      await page.getByText("This tab was hidden").waitFor({ state: "detached" });
+    });
   });
 
   it("says that the chain stands still", () => {
