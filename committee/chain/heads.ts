@@ -6,6 +6,7 @@ import type { Block } from "./chain-reader.ts";
 import type { Endpoint } from "./endpoint.ts";
 import type { Rpc } from "./rpc.ts";
 import { COMPARE_MS } from "./standings.ts";
+import type { Pace } from "./pace.ts";
 
 interface HeadDeps {
   readonly rpc: Rpc;
@@ -38,7 +39,7 @@ export const findHeadGapMs = (pollMs: number): number =>
  * blocks are skipped, but never the last one.
  */
 export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGenerator<Block> {
-  const { rpc, endpoints, pollMs, clock, log, onPoll } = deps;
+  const { endpoints, pollMs, clock } = deps;
   const pushes = createPulse<true>();
   let pushCount = 0;
   const wake = (): void => {
@@ -47,16 +48,6 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
   };
   for (const endpoint of endpoints) endpoint.onHead(wake);
   const comparing = endpoints.length > 1 ? keepComparing(deps, wake, signal) : null;
-  const readHead = async (): Promise<Block | null> => {
-    try {
-      const head = await rpc.head(signal);
-      onPoll();
-      return head;
-    } catch (error) {
-      if (!signal.aborted) log.debug({ event: "head.missed", reason: messageOf(error) }, "No head.");
-      return null;
-    }
-  };
   const gapMs = findHeadGapMs(pollMs);
   const noteFollowed = createSkipCounter(endpoints);
   /** When the heads so far would have been through, had each taken its gap. */
@@ -66,7 +57,7 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
   let isTold = false;
   while (!signal.aborted) {
     const countBefore = pushCount;
-    const head = await readHead();
+    const head = await readHead(deps, signal);
     const isNew = head !== null && head.hash !== hash;
     if (isNew) {
       hash = head.hash;
@@ -86,6 +77,28 @@ export async function* followHeads(deps: HeadDeps, signal: AbortSignal): AsyncGe
       (await withDeadline(clock, waitMs, signal, (until) => pushes.next(until))) !== null;
   }
   await comparing;
+}
+
+/** Yields the newest block after each of the pace's pauses, also if it is the same. It subscribes to nothing. */
+export async function* pollHeads(deps: HeadDeps, pace: Pace, signal: AbortSignal): AsyncGenerator<Block> {
+  do {
+    await deps.rpc.compareHeads(signal).catch(() => false);
+    const head = await readHead(deps, signal);
+
+    if (head === null) pace.hurry();
+    else yield head;
+  } while (await pace.pause(signal));
+}
+
+async function readHead({ rpc, log, onPoll }: HeadDeps, signal: AbortSignal): Promise<Block | null> {
+  try {
+    const head = await rpc.head(signal);
+    onPoll();
+    return head;
+  } catch (error) {
+    if (!signal.aborted) log.debug({ event: "head.missed", reason: messageOf(error) }, "No head.");
+    return null;
+  }
 }
 
 /** Providers bill every pushed block. A node that mostly skips blocks finds a new one whenever it asks, and needs no pushes. */

@@ -15,6 +15,8 @@ interface ProgressDeps {
   /** The machine's time in unix seconds. */
   readonly readTime: () => number;
   readonly stallMs?: number | undefined;
+  /** For so long the node may not have asked for a block. */
+  readonly pauseMs?: number;
 }
 
 /** Tells whether the heads that a node follows keep up with time. That an endpoint answers says nothing about it. */
@@ -43,19 +45,19 @@ export class Progress {
 
   /** Why the node's view of the chain is stale, with what to do about it; false where it is fresh. */
   describe(): string | false {
-    const { chainId, clock, readTime, stallMs = STALL_MS } = this.#deps;
+    const { chainId, clock, readTime, stallMs = STALL_MS, pauseMs = 0 } = this.#deps;
     const head = this.#head;
     if (head === null) return false;
 
     const stillMs = clock.now() - this.#movedAt;
-    if (stillMs > stallMs)
+    if (stillMs > stallMs + pauseMs)
       return `No block has followed block ${head.number} for ${Math.round(stillMs / 1_000)} seconds: the chain has halted, or the endpoints have stalled. Check "chain.rpcUrls", and add an endpoint of another provider.`;
 
     const lagMs = LOCAL_CHAINS.has(chainId)
       ? this.#measureOffsetMs(head) - this.#leastOffsetMs
       : 1_000 * (readTime() - Number(head.timestamp));
     return (
-      lagMs > 2 * stallMs &&
+      lagMs > 2 * stallMs + pauseMs &&
       `The newest block, ${head.number}, is ${Math.round(lagMs / 1_000)} seconds old: the endpoints trail the chain, or this machine's clock is wrong. Check both, and add an endpoint of another provider to "chain.rpcUrls".`
     );
   }

@@ -14,6 +14,7 @@ import type { Logger } from "../lib/logger.ts";
 import { createMetrics } from "../lib/metrics.ts";
 import type { Metrics } from "../lib/metrics.ts";
 import type { Block } from "../chain/chain-reader.ts";
+import type { Pace } from "../chain/pace.ts";
 import type { GovernorLog } from "../proposals/chain/governor-log.ts";
 import type { Tools } from "../proposals/chain/payload.ts";
 import type { Store } from "../store/sqlite.ts";
@@ -42,6 +43,8 @@ export interface ChainDeps<Config extends NodeConfig = NodeConfig> extends Chain
   readonly sending: SendingHealth;
   /** Fires with each new head that the node follows. */
   readonly heads: Pulse<Block>;
+  /** Only where no job needs every block. */
+  readonly pace?: Pace | undefined;
   readonly pollMs: number;
   readonly stageMs: number;
   readonly dryRun: boolean;

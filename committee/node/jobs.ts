@@ -39,7 +39,7 @@ export interface NodeView {
   readonly running: {
     tripwires?: TripwireKeeper;
     keeper?: ProtectionKeeper;
-    watch?: { readonly watched: WatchedVotes };
+    watch?: { readonly watched: WatchedVotes; visit(): WatchedVotes };
     outbox?: Outbox;
   };
   /** Of the public page; null where there is none. */

@@ -83,6 +83,16 @@ export class ProposalWatch implements NodeJob {
     };
   }
 
+  /** A visitor of the web app ends the pause. Until the votes are read again, the app says that they may be out of date. */
+  visit(): WatchedVotes {
+    this.#deps.pace?.hurry();
+
+    return {
+      ...this.watched,
+      ...(this.#watches.some(({ hasPaused }) => hasPaused) && { isComplete: false }),
+    };
+  }
+
   start(): Promise<void> {
     this.#running = this.#watches.map((watch) => watch.run(this.#stop.signal));
     return Promise.resolve();

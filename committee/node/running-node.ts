@@ -1,7 +1,7 @@
 import { sha256, toUtf8Bytes } from "ethers";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
-import { followHeads } from "../chain/heads.ts";
+import { followHeads, pollHeads } from "../chain/heads.ts";
 import { Progress } from "../chain/progress.ts";
 import { redactConfig } from "../config.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
@@ -9,6 +9,7 @@ import { messageOf } from "../lib/errors.ts";
 import { startStatusServer } from "../lib/http-server.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import type { Block } from "../chain/chain-reader.ts";
+import { SLOW_PAUSE_MS } from "../chain/pace.ts";
 import type { RoundRecord } from "../jobs/rounds/round.ts";
 
 export interface NodePlan {
@@ -26,6 +27,8 @@ export class RunningNode implements NodeView {
   readonly #stop = new AbortController();
   readonly #startedAt: number;
   readonly #progress: Progress;
+  /** The longest time for which it chooses not to read the chain. */
+  readonly #pauseMs: number;
   #jobs: readonly NodeJob[] = [];
   #server: StatusServer | null = null;
   #following: Promise<void> = Promise.resolve();
@@ -39,11 +42,13 @@ export class RunningNode implements NodeView {
     this.#startedAt = plan.deps.clock.now();
     this.#headAt = this.#startedAt;
 
-    const { config, clock } = plan.deps;
+    const { config, clock, pace } = plan.deps;
+    this.#pauseMs = pace === undefined ? 0 : SLOW_PAUSE_MS;
     this.#progress = new Progress({
       ...config.chain,
       ...config.timing,
       clock,
+      pauseMs: this.#pauseMs,
       readTime: () => Date.now() / 1_000,
     });
   }
@@ -84,7 +89,7 @@ export class RunningNode implements NodeView {
       healthyEndpoints: rpc.healthy,
       endpoints: endpoints.length,
       headAgeMs: clock.now() - this.#headAt,
-      headMaxAgeMs: 3 * (rpcTimeoutMs + pollMs * 20),
+      headMaxAgeMs: 3 * (rpcTimeoutMs + pollMs * 20) + this.#pauseMs,
       endpointFaults: rpc.faults,
       staleness: this.#progress.describe(),
       storeFailure: describeStoreFailure(),
@@ -185,7 +190,10 @@ export class RunningNode implements NodeView {
       this.#headAt = deps.clock.now();
     };
 
-    for await (const head of followHeads({ ...deps, onPoll }, signal)) {
+    const following = { ...deps, onPoll };
+    const heads = deps.pace ? pollHeads(following, deps.pace, signal) : followHeads(following, signal);
+
+    for await (const head of heads) {
       this.#noteHead(head);
       deps.heads.fire(head);
       try {

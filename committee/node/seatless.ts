@@ -9,6 +9,8 @@ import { RemoteKey } from "../lib/keys/keys.ts";
 import { openSeatlessPage } from "../page/seatless.ts";
 import { openVisitorAccess } from "../page/access.ts";
 import { RunningNode } from "./running-node.ts";
+import { Pace } from "../chain/pace.ts";
+import { LOCAL_CHAINS } from "../chain/progress.ts";
 
 export type SeatlessDeps = ChainDeps<SeatlessConfig>;
 
@@ -27,7 +29,7 @@ const SEATLESS_JOBS = {
         keeper: node.running.keeper,
         checks: () => listPublicChecks(node),
         tripwires: () => node.running.tripwires?.state,
-        watched: () => node.running.watch?.watched,
+        watched: () => node.running.watch?.visit(),
       }),
     ),
 } satisfies Readonly<Record<string, OpenJob<SeatlessDeps>>>;
@@ -35,7 +37,8 @@ const SEATLESS_JOBS = {
 /** Starts a node without a seat in a committee; rejects with a sentence when it may not run, and closes the parts then. */
 export async function startSeatlessNode(config: SeatlessConfig, parts: ChainParts): Promise<RunningNode> {
   const endpoints = await withMulticall(config, parts);
-  const deps = assembleChain(config, { ...parts, endpoints });
+  const pace = mayPause(config) ? new Pace(parts.clock) : undefined;
+  const deps = { ...assembleChain(config, { ...parts, endpoints }), pace };
   // Only a node that watches governors loads the rules that score proposals.
   const watching = config.proposals && { ...config.proposals, ...(await import("./proposal-watch.ts")) };
   const openJobs = (node: NodeView) => [
@@ -44,6 +47,16 @@ export async function startSeatlessNode(config: SeatlessConfig, parts: ChainPart
   ];
 
   return RunningNode.start({ deps, openJobs });
+}
+
+/** The default. A shorter `pollMs` asks for speed. */
+const LEAST_PAUSING_POLL_MS = 1_000;
+
+/** Votes last for days, except on a development chain. Loans and prices need every block. */
+function mayPause({ chain, timing, pools, deleverager }: SeatlessConfig): boolean {
+  const watchesOnlyVotes = pools.length === 0 && deleverager === undefined;
+
+  return watchesOnlyVotes && timing.pollMs >= LEAST_PAUSING_POLL_MS && !LOCAL_CHAINS.has(chain.chainId);
 }
 
 function checkChain({ metrics }: SeatlessDeps, node: NodeView): NodeJob {

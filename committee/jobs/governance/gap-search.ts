@@ -45,6 +45,10 @@ export class GapSearch {
     return this.#searching ?? Promise.resolve();
   }
 
+  get hasFound(): boolean {
+    return this.#hasFound;
+  }
+
   /** Whether the log has gained events since this was last asked. */
   takeFinding(): boolean {
     const hasFound = this.#hasFound;

@@ -86,7 +86,7 @@ function discountEarlyVotes(vote: Review): Review {
 const SHORTEST_DELAY_S = 3_600;
 const WARNING_S = 86_400;
 
-function isSoonExecutable({ state, opensAt, closesAt, delaySeconds }: Review, now: number): boolean {
+export function isSoonExecutable({ state, opensAt, closesAt, delaySeconds }: Review, now: number): boolean {
   if (state === "queued") return true;
   if ((delaySeconds ?? 0) >= SHORTEST_DELAY_S) return false;
 

@@ -20,8 +20,11 @@ import { findNews } from "./news.ts";
 import type { News, Told } from "./news.ts";
 import { Reviews, identify } from "./reviews.ts";
 import type { ReviewsDeps } from "./reviews.ts";
+import { createChangeCheck, isNearDeadline } from "./changes.ts";
+import { SettledTimes } from "./settled-times.ts";
 
-export interface WatchDeps extends ReviewsDeps, Pick<ChainDeps, "config" | "rpc" | "log" | "store"> {
+export interface WatchDeps
+  extends ReviewsDeps, Pick<ChainDeps, "config" | "rpc" | "log" | "store" | "heads" | "pace"> {
   readonly governor: GovernorConfig;
   readonly freshBlocks: number;
   readonly events: GovernorLog;
@@ -40,6 +43,9 @@ const SHOWN_ENDED = 10;
 const MOST_FAILURES = 3;
 const LONGEST_LOOK_MS = 600_000;
 const SHOWN_PROBLEMS = 3;
+/** A pausing watch reviews all proposals this often even if it has seen no change. */
+const REVIEW_EVERY_MS = 3_600_000;
+const FRESH_MS = 60_000;
 
 /** Follows one governor, and tells each piece of news about its proposals once. It needs no key and no contract. */
 export class GovernorWatch {
@@ -51,6 +57,9 @@ export class GovernorWatch {
   /** As of the start, so that a webhook which refuses everything is not sent the same alert without end. */
   readonly #untold: Notes<boolean> | null;
   readonly #gaps: GapSearch;
+  readonly #times = new SettledTimes();
+  /** Of a pausing watch: its last whole look. */
+  #reviewed: { readonly at: number; readonly hasChanged: (block: Block) => Promise<boolean> } | null = null;
   #dao: Dao | null = null;
   #hasAllUnderWay = false;
   #isSomethingMissing = false;
@@ -99,12 +108,18 @@ export class GovernorWatch {
     return this.#hasAllUnderWay && this.#failure === null && this.failure === null;
   }
 
+  /** Whether `votes` is old because the watch pauses. */
+  get hasPaused(): boolean {
+    const { pace, clock } = this.#deps;
+    return pace !== undefined && clock.now() - (this.#reviewed?.at ?? -Infinity) > FRESH_MS;
+  }
+
   /** Watches until the signal fires. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, pollMs, log } = this.#deps;
+    const { clock, log } = this.#deps;
 
     do {
-      const problems = await this.#look(signal).catch((error: unknown) => [messageOf(error)]);
+      const problems = await this.#lookIfDue(signal).catch((error: unknown) => [messageOf(error)]);
       if (signal.aborted) break;
 
       const reason = problems.slice(0, SHOWN_PROBLEMS).join(" ");
@@ -113,15 +128,45 @@ export class GovernorWatch {
 
       this.#failure = reason === "" ? null : { reason, count: (this.#failure?.count ?? 0) + 1 };
       this.#lookedAt = clock.now();
-    } while (await sleepUnlessAborted(clock, PAUSE_POLLS * pollMs, signal));
+    } while (await this.#pause(signal));
 
     await this.#gaps.done;
   }
 
+  /** Resolves with false once the signal fires. */
+  async #pause(signal: AbortSignal): Promise<boolean> {
+    const { clock, pollMs, pace, heads } = this.#deps;
+    if (pace === undefined) return sleepUnlessAborted(clock, PAUSE_POLLS * pollMs, signal);
+
+    // A failure that lasts has been told, and is not repeated at full speed.
+    const hasWork = this.#failure === null ? this.#reviews.hasWorkLeft : this.#failure.count < MOST_FAILURES;
+    const head = heads.last();
+    if (hasWork || (head !== null && this.votes.some((vote) => isNearDeadline(vote, head)))) pace.hurry();
+
+    return (await heads.next(signal)) !== null;
+  }
+
+  async #lookIfDue(signal: AbortSignal): Promise<readonly string[]> {
+    const { rpc, clock, pace, heads } = this.#deps;
+    if (pace === undefined) return this.#look(await rpc.head(signal), signal);
+
+    const block = heads.last() ?? (await rpc.head(signal));
+    const last = this.#reviewed;
+    const isCalm = !pace.isHurried && this.#failure === null && !this.#gaps.hasFound;
+    const maySkip = isCalm && last !== null && clock.now() - last.at < REVIEW_EVERY_MS;
+    if (maySkip && !(await last.hasChanged(block))) return [];
+
+    const problems = await this.#look(block, signal);
+    this.#reviewed = this.#dao && {
+      hasChanged: await createChangeCheck(this.#dao, this.votes),
+      at: clock.now(),
+    };
+    return problems;
+  }
+
   /** Resolves with what could not be read, a sentence each. */
-  async #look(signal: AbortSignal): Promise<readonly string[]> {
-    const { rpc, governor, fromBlockSetting, onLook } = this.#deps;
-    const block = await rpc.head(signal);
+  async #look(block: Block, signal: AbortSignal): Promise<readonly string[]> {
+    const { governor, fromBlockSetting, onLook } = this.#deps;
     const isCurrent = !this.#gaps.takeFinding() && this.#failure === null;
     const known = isCurrent && block.hash === this.#dao?.block.hash ? this.#dao : null;
 
@@ -154,7 +199,7 @@ export class GovernorWatch {
   }
 
   async #readDao(block: Block, signal: AbortSignal): Promise<Dao> {
-    const { rpc, config, governor, freshBlocks } = this.#deps;
+    const { rpc, config, governor, freshBlocks, pace } = this.#deps;
     const { chainId, multicall } = config.chain;
 
     const history = await this.#deps.events.read(block, signal);
@@ -162,7 +207,15 @@ export class GovernorWatch {
       this.#began.put(new Map([[governor.governor, Number(block.number)]]));
 
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
-    return readDao({ config: governor, chainId, freshBlocks: BigInt(freshBlocks), history, block, at });
+    const dao = await readDao({
+      config: governor,
+      chainId,
+      freshBlocks: BigInt(freshBlocks),
+      history,
+      block,
+      at,
+    });
+    return pace === undefined ? dao : { ...dao, times: this.#times.wrap(dao) };
   }
 
   /** Whether the watch has yet to see the final end of a proposal that it told of, or of one that was made while it was off. */
