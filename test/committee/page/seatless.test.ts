@@ -1,15 +1,22 @@
 import { expect } from "chai";
+import { toBeHex } from "ethers";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { HealthCheck } from "../../../committee/lib/http-server.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../committee/lib/metrics.ts";
 import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
+import { createLoanRoute } from "../../../committee/page/borrower/answers.ts";
+import { UNJUDGED } from "../../../committee/page/borrower/loans.ts";
 import { openSeatlessPage } from "../../../committee/page/seatless.ts";
 import type { PageState } from "../../../committee/page/types.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { openVisitorAccess } from "../../../committee/page/access.ts";
+import { hardhatEndpoint, hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { deployKept } from "../jobs/deleverager/aKeeper.ts";
 import type { Kept } from "../jobs/deleverager/aKeeper.ts";
 import { aLoanKeeper } from "./aLoanView.ts";
+import { createRpc } from "../../../committee/chain/rpc.ts";
+import { FakeClock, NEVER } from "../../fixtures/endpoints/withProviders.ts";
 
 describe("The page of a node without a seat", function () {
   this.timeout(120_000);
@@ -70,6 +77,48 @@ describe("The page of a node without a seat", function () {
     expect(await readVerdict("head")).to.deep.equal([false, "ChainStalled"]);
     expect(await readVerdict("endpoints")).to.deep.equal([true, undefined]);
     expect(await readVerdict("tripwires")).to.deep.equal([true, undefined]);
+  });
+
+  it("gives strangers who ask about many loans five requests a second, and refuses the rest", async () => {
+    let requests = 0;
+    const clock = new FakeClock();
+    const endpoints = [hardhatEndpoint(kept.connection.provider, undefined, () => void (requests += 1))];
+    const rpc = createRpc({
+      endpoints,
+      chainId: 31_337,
+      clock,
+      log: silentLogger,
+      onFailure: () => undefined,
+    });
+
+    const chain = { chainId: 31_337, multicall: lowerHex(kept.multicall) };
+    const config = { chain, pools: [], deleverager: { address: lowerHex(kept.address) } };
+    const deps = {
+      config,
+      rpc,
+      endpoints,
+      clock,
+      log: silentLogger,
+      metrics: createMetrics(""),
+      pollMs: 1_000,
+    };
+    const node = { head: await rpc.head(NEVER), chainHealth: { headAgeMs: 0, healthyEndpoints: 1 } };
+    const readLoan = createLoanRoute(
+      { ...deps, ...openVisitorAccess(deps, node) },
+      { read: () => Promise.resolve({}), createJudge: () => UNJUDGED },
+    );
+
+    requests = 0;
+    const answers: unknown[] = [];
+    for (let stranger = 1; stranger <= 200; stranger++)
+      answers.push(await readLoan(new URLSearchParams({ address: toBeHex(stranger, 20) })).catch(String));
+
+    expect(requests).to.be.at.most(20 + (5 * clock.time) / 1_000);
+    expect(answers.at(-1)).to.include("waits for its turn");
+
+    clock.time += 10_000;
+    const loan = await readLoan(new URLSearchParams({ address: kept.borrower.address }));
+    expect(loan!.pools[0]!.loans).to.have.length(1);
   });
 
   it("knows no loans without a deleverager, and refuses to answer where that does not name its pool", async () => {

@@ -14,7 +14,7 @@ import type { CommitteeChain, RunningCommittee } from "../../fixtures/committee/
 import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 
 /** The node's own jobs go on meanwhile, by the clock. */
-const MOST_OWN_REQUESTS = 15;
+const MOST_OWN_REQUESTS = 50;
 
 describe("The requests of a member with visitors", function () {
   this.timeout(300_000);

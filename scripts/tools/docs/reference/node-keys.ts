@@ -51,7 +51,7 @@ export const NODE_KEYS: Keys = {
   "feeds.sequencer.feed": "On a rollup, Chainlink's sequencer uptime feed.",
   "feeds.sequencer.graceSeconds": "How long scores stay flagged after the sequencer has returned.",
   "timing.pollMs":
-    "How often the node asks for the newest block. Below 250, it [reads every block](reference/node.md#fast-chains).",
+    "How often the node asks for the newest block. Below 250, it [reads every block](reference/node.md#fast-chains). From 1000 on, a node that only watches votes [pauses](governance.md#what-a-watch-costs).",
   "timing.revealDelayMs": "The longest time between committing to an observation and revealing it.",
   "timing.graceMs":
     "How long the node waits for slower members after a quorum has committed, and again after it has revealed.",
@@ -61,7 +61,7 @@ export const NODE_KEYS: Keys = {
   "timing.rpcTimeoutMs": "The longest wait for an endpoint's answer.",
   "timing.stallMs": {
     meaning:
-      "The check `head` fails when no new block has come for this long, or when the newest block is twice this old.",
+      "The check `head` fails when no new block has come for this long, or when the newest block is twice this old. A watch that pauses adds four minutes.",
     fallback: "60000",
   },
   "due.deviationBps":
