@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,11 +18,11 @@ import {
 } from "../../fixtures/committee/aCommittee.ts";
 import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
 import { rawConfig } from "../../fixtures/committee/aConfig.ts";
-import { activateModel, equalWeights, memberKey } from "../../fixtures/deployOracle.ts";
+import { memberKey } from "../../fixtures/deployOracle.ts";
 import { createTransportKey, encryptSigningKey } from "../../fixtures/committee/newKeys.ts";
+import { MODELS, installModels, modelFolders } from "../../fixtures/committee/shippedModels.ts";
 
 const ROOT = new URL("../../../", import.meta.url).pathname;
-const MODELS = join(ROOT, "committee/models");
 const MEMBERS = 7;
 const QUORUM = 5;
 const PASSWORD = "a password for tests";
@@ -260,36 +260,3 @@ describe("Seven node processes over the mesh", function () {
     expect(node.stderr).to.match(/^The (store|status server|transport) .*(in use).*\n$/);
   });
 });
-
-function modelFolders(): string[] {
-  return readdirSync(MODELS, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name)
-    .sort();
-}
-
-/** The committee's members run the shipped models instead of the fixture's made-up ones. */
-async function installModels({ connection, addresses }: CommitteeChain): Promise<void> {
-  const { ethers } = connection;
-  const committee = await ethers.getContractAt("Committee", addresses.committee);
-  const registry = await ethers.getContractAt("ModelRegistry", await committee.registry());
-  const folders = modelFolders();
-  const manifests = folders.map(
-    (name) =>
-      JSON.parse(readFileSync(join(MODELS, name, "manifest.json"), "utf8")) as {
-        sha256: string;
-        featureSchema: string;
-      },
-  );
-  for (const { sha256, featureSchema } of manifests) {
-    await activateModel(registry, sha256, featureSchema, "file://README.md");
-  }
-  const weights = equalWeights(MEMBERS);
-  const members = weights.map((weightBps, member) => ({
-    signer: memberKey(member).address,
-    operator: memberKey(member).address,
-    modelHash: manifests[member % manifests.length]!.sha256,
-    weightBps,
-  }));
-  await committee.configure(members, 2, 3, 1);
-}
