@@ -21,6 +21,11 @@ const COMMANDS: Readonly<
   keys: ["makes the keys of a new node", () => import("../committee/main.ts"), "keys"],
   config: ["writes node.json for a deployment", () => import("../committee/main.ts"), "config"],
   doctor: ["checks what a node needs", () => import("../committee/main.ts"), "doctor"],
+  downgrade: [
+    "prepares a node's store for an earlier release",
+    () => import("../committee/main.ts"),
+    "downgrade",
+  ],
   verify: ["computes the scores of a report again", () => import("../committee/main.ts"), "verify"],
   explain: ["says why a market has its score", () => import("../committee/main.ts"), "explain"],
   "sign-pause": ["signs an emergency order", () => import("../committee/main.ts"), "sign-pause"],

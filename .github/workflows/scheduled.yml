@@ -29,6 +29,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # Some tests run earlier releases.
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24

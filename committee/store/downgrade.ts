@@ -1,0 +1,29 @@
+import { existsSync } from "node:fs";
+import { StoreError, openDatabase, toStoreError } from "./database.ts";
+
+/** What takes today's store back to each release. A new migration adds its reverse to every row. */
+const WAYS_BACK = {
+  "0.7.0": "",
+  "0.6.0": "ALTER TABLE sent DROP COLUMN order_call; PRAGMA user_version = 10;",
+};
+
+/** Changes the store in place, so that the release opens it. The record of what was signed stays whole. Throws StoreError. */
+export function downgradeStore(file: string, release: keyof typeof WAYS_BACK): void {
+  // A new, empty store would let the node sign its rounds again.
+  if (!existsSync(file))
+    throw new StoreError(
+      "STORE_UNREADABLE",
+      `There is no store ${file}: name the file of "store" in node.json.`,
+    );
+
+  try {
+    const db = openDatabase(file);
+    try {
+      db.exec(`BEGIN IMMEDIATE; ${WAYS_BACK[release]} COMMIT;`);
+    } finally {
+      db.close();
+    }
+  } catch (error) {
+    throw toStoreError(file, error);
+  }
+}
