@@ -33,8 +33,10 @@ const TRUSTED_HEAD_MS = 25_000;
 const REPEATED_MS = 2_000;
 const MOST_KEPT_ANSWERS = 500;
 /** Loans get so many requests in a second, or in `pollMs` if that is shorter, and so many at once after a pause. */
-const LOAN_REQUESTS = 5;
-const LOAN_BURST = 20;
+const LOAN_REQUESTS = 10;
+const LOAN_BURST = 60;
+/** What a protected loan takes. A reading waits for room for these, because it would be outdated if it were slowed down. */
+const READING_REQUESTS = 30;
 
 /**
  * Visitors see the block that the node follows, and each of their requests is sent once in that block. They have readers of
@@ -109,7 +111,7 @@ function createRateLimit(clock: Clock, spacingMs: number) {
   let nextAt = -Infinity;
 
   return {
-    isUsedUp: (): boolean => nextAt > clock.now(),
+    isUsedUp: (): boolean => nextAt + READING_REQUESTS * spacingMs > clock.now(),
     waitForTurn: async (signal: AbortSignal): Promise<void> => {
       const now = clock.now();
       const turnAt = Math.max(nextAt, now - (LOAN_BURST - 1) * spacingMs);

@@ -69,7 +69,7 @@ describe("The visitors' access to the chain", () => {
     expect(loans.isUsedUp()).to.equal(true);
 
     expect([await ask(rpc), await ask()]).to.deep.equal(["0x1", "0x1"]);
-    expect(clock.time).to.equal(10_000);
+    expect(clock.time).to.equal(1_000);
   });
 
   it("leaves an endpoint to the jobs for a while after it has limited them", async () => {

@@ -79,7 +79,7 @@ describe("The page of a node without a seat", function () {
     expect(await readVerdict("tripwires")).to.deep.equal([true, undefined]);
   });
 
-  it("gives strangers who ask about many loans five requests a second, and refuses the rest", async () => {
+  it("refuses strangers who ask about many loans once their share of requests is used up", async () => {
     let requests = 0;
     const clock = new FakeClock();
     const endpoints = [hardhatEndpoint(kept.connection.provider, undefined, () => void (requests += 1))];
@@ -113,7 +113,7 @@ describe("The page of a node without a seat", function () {
     for (let stranger = 1; stranger <= 200; stranger++)
       answers.push(await readLoan(new URLSearchParams({ address: toBeHex(stranger, 20) })).catch(String));
 
-    expect(requests).to.be.at.most(20 + (5 * clock.time) / 1_000);
+    expect(requests).to.be.at.most(32);
     expect(answers.at(-1)).to.include("waits for its turn");
 
     clock.time += 10_000;
