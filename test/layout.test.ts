@@ -30,6 +30,11 @@ function importsOf(file: string): readonly string[] {
   );
 }
 
+const isExtending = (file: string, base: string): boolean =>
+  new RegExp(`^contract \\w+ is ${base.replace(".sol", "")}\\b`, "m").test(
+    readFileSync(join(ROOT, "contracts", file), "utf8"),
+  );
+
 describe("The layout of contracts/", () => {
   const files = globSync("**/*.sol", { cwd: join(ROOT, "contracts") }).filter(
     (file) => !file.endsWith(".t.sol"),
@@ -51,12 +56,12 @@ describe("The layout of contracts/", () => {
     expect(wrong).to.deep.equal([]);
   });
 
-  it("no deployed file imports another: they meet through interfaces", () => {
+  it("no deployed file imports another, except to extend it: they meet through interfaces", () => {
     const wrong = files
       .filter((file) => folderOf(file) === "")
       .flatMap((file) =>
         importsOf(file)
-          .filter((imported) => folderOf(imported) === "")
+          .filter((imported) => folderOf(imported) === "" && !isExtending(file, imported))
           .map((imported) => `${file} imports ${imported}`),
       );
     expect(wrong).to.deep.equal([]);

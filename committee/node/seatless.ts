@@ -9,6 +9,7 @@ import { RemoteKey } from "../lib/keys/keys.ts";
 import { openSeatlessPage } from "../page/seatless.ts";
 import { openVisitorAccess } from "../page/access.ts";
 import { RunningNode } from "./running-node.ts";
+import type { Endpoint } from "../chain/endpoint.ts";
 import { Pace } from "../chain/pace.ts";
 import { LOCAL_CHAINS } from "../chain/progress.ts";
 
@@ -37,7 +38,7 @@ const SEATLESS_JOBS = {
 /** Starts a node without a seat in a committee; rejects with a sentence when it may not run, and closes the parts then. */
 export async function startSeatlessNode(config: SeatlessConfig, parts: ChainParts): Promise<RunningNode> {
   const endpoints = await withMulticall(config, parts);
-  const pace = mayPause(config) ? new Pace(parts.clock) : undefined;
+  const pace = (await mayPause(config, endpoints[0])) ? new Pace(parts.clock) : undefined;
   const deps = { ...assembleChain(config, { ...parts, endpoints }), pace };
   // Only a node that watches governors loads the rules that score proposals.
   const watching = config.proposals && { ...config.proposals, ...(await import("./proposal-watch.ts")) };
@@ -52,11 +53,17 @@ export async function startSeatlessNode(config: SeatlessConfig, parts: ChainPart
 /** The default. A shorter `pollMs` asks for speed. */
 const LEAST_PAUSING_POLL_MS = 1_000;
 
-/** Votes last for days, except on a development chain. Loans and prices need every block. */
-function mayPause({ chain, timing, pools, deleverager }: SeatlessConfig): boolean {
+/** Votes last for days, except on a development chain that mines on demand. Loans and prices need every block. */
+export async function mayPause(
+  { chain, timing, pools, deleverager }: SeatlessConfig,
+  endpoint: Pick<Endpoint, "send"> | undefined,
+): Promise<boolean> {
   const watchesOnlyVotes = pools.length === 0 && deleverager === undefined;
+  if (!watchesOnlyVotes || timing.pollMs < LEAST_PAUSING_POLL_MS) return false;
+  if (!LOCAL_CHAINS.has(chain.chainId)) return true;
 
-  return watchesOnlyVotes && timing.pollMs >= LEAST_PAUSING_POLL_MS && !LOCAL_CHAINS.has(chain.chainId);
+  const signal = AbortSignal.timeout(timing.rpcTimeoutMs);
+  return (await endpoint?.send("hardhat_getAutomine", [], signal).catch(() => null)) === false;
 }
 
 function checkChain({ metrics }: SeatlessDeps, node: NodeView): NodeJob {

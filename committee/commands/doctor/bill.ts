@@ -4,7 +4,11 @@ import type { Roster } from "../../chain/roster.ts";
 import type { NodeConfig } from "../../config.ts";
 import { NOT_ESTIMATED, describeMonthlyGas, estimateOwnGas } from "../../node/bill/gas.ts";
 import { describeMonthlyRequests, readBlockTime } from "../../node/bill/requests.ts";
+import { mayPause } from "../../node/seatless.ts";
 import type { Doctor } from "./check.ts";
+
+/** From docs/governance.md, "What a watch costs". */
+const PAUSING_WATCH = "about 40,000 for each governor, and 900 more for each day of each open vote";
 
 /** Says what a member's jobs cost in a calm month. */
 export async function diagnoseGasBill(
@@ -32,6 +36,11 @@ export async function diagnoseRequestBill(
   { config, rpc, check }: Doctor<NodeConfig>,
   signal: AbortSignal,
 ): Promise<void> {
+  if (!("member" in config) && (await mayPause(config, rpc))) {
+    await check("requests a month", () => PAUSING_WATCH);
+    return;
+  }
+
   const jobs = [
     "member" in config && "member",
     config.tripwires !== undefined && "tripwires",
