@@ -29,6 +29,7 @@ const ON_A_HOT_PATH = [
 const NEAR_THE_SIZE_LIMIT = [
   "contracts/governance/RiskGatedGovernor.sol",
   "contracts/SampledSkillLedger.sol",
+  "contracts/successors/SuccessorGuardian.sol",
 ];
 
 /** The compiler comes from npm, so that a build downloads nothing: the path must be absolute. */
@@ -118,6 +119,16 @@ export const config = {
     overrides: {
       ...throughTheIr(ON_A_HOT_PATH, 20_000),
       ...throughTheIr(NEAR_THE_SIZE_LIMIT, 200),
+      // Nodes know its address, so no comment and no path may change its bytecode.
+      "contracts/successors/Successions.sol": {
+        version: "0.8.37",
+        ...soljson,
+        settings: {
+          evmVersion: "cancun",
+          optimizer: { enabled: true, runs: 200 },
+          metadata: { appendCBOR: false },
+        },
+      },
       "test/mocks/Governor43.sol": FOR_OLD_GOVERNORS,
       "test/mocks/Governor45.sol": FOR_OLD_GOVERNORS,
     },

@@ -61,7 +61,7 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
 
     IRiskOracle public immutable oracle;
 
-    mapping(MarketId marketId => StewardState.Book) private _books;
+    mapping(MarketId marketId => StewardState.Book) internal _books;
 
     modifier onlySelf() {
         if (msg.sender != address(this)) revert OnlySelf(msg.sender);

@@ -83,7 +83,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
 
     EnumerableSet.AddressSet private _borrowers;
     mapping(address borrower => Terms) private _terms;
-    mapping(address asset => Policy) private _policies;
+    mapping(address asset => Policy) internal _policies;
     mapping(address asset => bool) public override isDisabled;
     Dust.Prices private _prices;
 

@@ -68,8 +68,8 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     /// @notice The oracle's: whose signatures an emergency raise needs.
     IRoster public immutable committee;
 
-    mapping(MarketId marketId => address code) private _policies;
-    mapping(MarketId marketId => BreachLadder.State) private _states;
+    mapping(MarketId marketId => address code) internal _policies;
+    mapping(MarketId marketId => BreachLadder.State) internal _states;
     mapping(MarketId marketId => SpendingLog.Log) private _raises;
     mapping(MarketId marketId => EmergencyOrders.Book) private _orders;
 
@@ -209,6 +209,9 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         }
         BreachLadder.State memory state = _states[marketId];
         _orders[marketId].checkTerms(order, policy, state, from);
+        if (_ordersLeft(marketId, policy, order.rung) == 0) {
+            revert EmergencyBudgetSpent(marketId, policy.emergency.budget);
+        }
         uint256 members = EmergencyOrders.checkSigners({
             committee: committee,
             emergency: policy.emergency,
@@ -249,13 +252,12 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     }
 
     function emergencyStateOf(MarketId marketId) external view override returns (uint64 nonce, uint8 raisesLeft) {
-        EmergencyOrders.Book storage book = _orders[marketId];
-        return (book.nonce, uint8(book.raisesLeft(policyOf(marketId), Rung.BorrowOff)));
+        return (_orders[marketId].nonce, uint8(_ordersLeft(marketId, policyOf(marketId), Rung.BorrowOff)));
     }
 
     /// @notice The orders for a rung that the budget holds now. Orders for lower rungs have taken none of them.
     function ordersLeft(MarketId marketId, Rung rung) external view returns (uint256) {
-        return _orders[marketId].raisesLeft(policyOf(marketId), rung);
+        return _ordersLeft(marketId, policyOf(marketId), rung);
     }
 
     function authorityUntil(MarketId marketId) external view override returns (uint256) {
@@ -337,8 +339,12 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         return hasAnswered && answer.length == 32 && bytes32(answer) == bytes32(uint256(1));
     }
 
-    function _raisesLeft(MarketId marketId, Policy memory policy) internal view returns (uint256) {
+    function _raisesLeft(MarketId marketId, Policy memory policy) internal view virtual returns (uint256) {
         return _raises[marketId].left(policy.budget, policy.budgetPeriod.toSeconds());
+    }
+
+    function _ordersLeft(MarketId marketId, Policy memory policy, Rung rung) internal view virtual returns (uint256) {
+        return _orders[marketId].raisesLeft(policy, rung);
     }
 
     function _known(MarketId marketId) internal view returns (Policy memory policy) {

@@ -59,11 +59,11 @@ contract TrailingCaps is ITrailingCaps, IAdaptiveRoom, AccessControl, Reentrancy
     /// @notice The steward of the same market; zero where there is none.
     ICollateralSteward public immutable steward;
 
-    MarketId[] private _marketIds;
-    mapping(MarketId marketId => Policy) private _policies;
-    mapping(MarketId marketId => MarketState) private _states;
-    mapping(MarketId marketId => AdaptiveRule[2]) private _adaptiveRules;
-    mapping(MarketId marketId => Estimate[2]) private _estimates;
+    MarketId[] internal _marketIds;
+    mapping(MarketId marketId => Policy) internal _policies;
+    mapping(MarketId marketId => MarketState) internal _states;
+    mapping(MarketId marketId => AdaptiveRule[2]) internal _adaptiveRules;
+    mapping(MarketId marketId => Estimate[2]) internal _estimates;
 
     /// @param admin The DAO's timelock: holds every role, and alone grants them.
     /// @param brake May disable besides the admin; zero for none.
@@ -251,7 +251,7 @@ contract TrailingCaps is ITrailingCaps, IAdaptiveRoom, AccessControl, Reentrancy
         return [rules[uint8(Parameter.SupplyCap)].anchor != 0, rules[uint8(Parameter.BorrowCap)].anchor != 0];
     }
 
-    function _isKnown(MarketId marketId) private view returns (bool) {
+    function _isKnown(MarketId marketId) internal view returns (bool) {
         return address(_policies[marketId].adapter) != address(0);
     }
 }

@@ -46,7 +46,7 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
     /// @notice When a cap was last lowered here, by its id in the vault; 0 for never.
     mapping(bytes32 id => uint256) public loweredAt;
     /// @dev Whether that lowering was to 0.
-    mapping(bytes32 id => bool) private _wasClosedHere;
+    mapping(bytes32 id => bool) internal _wasClosedHere;
 
     constructor(IMorphoVaultV2 newVault, address newSteward, address newGuardian) GuardedPause(newGuardian) {
         vault = newVault;
@@ -217,12 +217,12 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
     }
 
     /// @dev What the vault's routes to Morpho Blue name a collateral by.
-    function _idDataOf(address asset) private pure returns (bytes memory) {
+    function _idDataOf(address asset) internal pure returns (bytes memory) {
         return abi.encode("collateralToken", asset);
     }
 
     /// @dev What a route names itself by: its cap limits all that is lent through it.
-    function _idDataOfRoute(address route) private pure returns (bytes memory) {
+    function _idDataOfRoute(address route) internal pure returns (bytes memory) {
         return abi.encode("this", route);
     }
 }

@@ -18,6 +18,7 @@ contract ScriptedOracle {
     mapping(MarketId marketId => IRiskOracle.Market) private _markets;
     mapping(MarketId marketId => IRiskOracle.ScoreRecord) private _records;
     mapping(MarketId marketId => IRiskOracle.Status) private _status;
+    MarketId[] private _marketIds;
 
     function setCommittee(address newCommittee) external {
         committee = newCommittee;
@@ -25,6 +26,7 @@ contract ScriptedOracle {
 
     function list(IRiskOracle.Market calldata market) external returns (MarketId marketId) {
         marketId = toMarketId(block.chainid, market.kind, market.target, market.subject);
+        if (Bps.unwrap(_markets[marketId].threshold) == 0) _marketIds.push(marketId);
         _markets[marketId] = market;
     }
 
@@ -45,6 +47,10 @@ contract ScriptedOracle {
         uint256
     ) external pure returns (bytes32, uint8 faults, uint8, uint8, Seat[] memory, bytes32[] memory) {
         faults = 2;
+    }
+
+    function marketIds() external view returns (MarketId[] memory) {
+        return _marketIds;
     }
 
     function marketOf(MarketId marketId) external view returns (IRiskOracle.Market memory market) {

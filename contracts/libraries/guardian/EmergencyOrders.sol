@@ -50,7 +50,7 @@ library EmergencyOrders {
     }
 
     /// @notice Reverts unless the guardian has authority and the order is one for now: of this ladder, nonce and time,
-    /// within ceiling and budget.
+    /// within the ceiling.
     function checkTerms(
         Book storage book,
         IPauseGuardian.EmergencyRaise calldata order,
@@ -68,9 +68,6 @@ library EmergencyOrders {
         if (block.timestamp > order.validUntil) revert IPauseGuardian.OrderExpired(order.validUntil, block.timestamp);
         uint256 latest = block.timestamp + emergency.validity.toSeconds();
         if (order.validUntil > latest) revert IPauseGuardian.OrderValidTooLong(order.validUntil, latest);
-        if (raisesLeft(book, policy, order.rung) == 0) {
-            revert IPauseGuardian.EmergencyBudgetSpent(order.marketId, emergency.budget);
-        }
     }
 
     /// @notice Reverts unless enough active members, of enough operators, have signed `digest`.

@@ -412,4 +412,12 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "A reader of logs reads the newest 64 blocks again each time, so it misses nothing to a reorganisation or to logs that trail the head by no more than that.",
     "`LogCursor`",
   ],
+  U1: [
+    "A successor takes over only if its predecessor's admin has appointed it, and when its installer says so. That happens once, and disables the predecessor.",
+    "`Successor`: `OnlyInstaller`; `Successions.announce`: `NotAppointed`, `AlreadyReplaced`",
+  ],
+  U2: [
+    "A takeover changes no policy but for its adapter, and nothing in the protocol. Calm values, limits and spent budgets carry over as they are at that moment, and what was disabled stays disabled.",
+    "`takeOver` of each successor",
+  ],
 };

@@ -39,6 +39,7 @@ const SCOPES: readonly (readonly [name: string, purpose: string, contracts: stri
     "on their protocol",
   ],
   ["liquidity", "fees, deposits, rewards, a treasury and cover that follow scores", "liquidity/*", "no"],
+  ["successors", "take the place of live hooks and deleveragers", "successors/*", "with `replaces`"],
 ];
 
 const IMPORT = /from "(\.[^"]+)"/g;

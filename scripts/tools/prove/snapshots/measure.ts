@@ -15,7 +15,7 @@ interface StorageLayout {
 
 /** What is deployed: a file at the contracts' root, a facade, an adapter, a vault, a library that is linked. */
 const DEPLOYED =
-  /^contracts\/(?:feeds\/|adapters\/|liquidity\/|governance\/(?!GovernorRisk)|libraries\/steward\/(?=Steward(?:Actions|Setup)\.sol))?([A-Z]\w+)\.sol$/;
+  /^contracts\/(?:successors\/|feeds\/|adapters\/|liquidity\/|governance\/(?!GovernorRisk)|libraries\/steward\/(?=Steward(?:Actions|Setup)\.sol))?([A-Z]\w+)\.sol$/;
 
 /** Storage of each deployed contract, a line a variable: `slot.offset type name`. */
 export function layouts(): Readonly<Record<string, readonly string[]>> {

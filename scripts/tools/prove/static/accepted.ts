@@ -149,6 +149,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "SuccessorCaps._copyAdaptiveRoom, SuccessorCaps._takeOverMarket, SuccessorDeleverager._takeOverAsset, SuccessorGuardian._readFormerPolicy, SuccessorGuardian._readFormerState, SuccessorGuardian._takeOverMarket, SuccessorSteward._takeOverMarket, SuccessorVaultV2Adapter._copyLowering, SuccessorVaultV2Adapter.copyLowerings":
+      "A takeover must copy every market or none (U2). If it fails, the predecessor goes on.",
     "CompoundV2PauseAdapter._isWoundDown, VenusCollateralAdapter.eModesOf, CompoundV2PauseAdapter.isFreezeUndone, VenusMarkets.constructor":
       "Once for each market or e-mode, which only the pool's admin lists. Tested with 50 markets.",
     "CancellerRules._isExemptCall, GovernorReader._readClock, GovernorReader._readPeriods":
@@ -183,6 +185,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
   "reentrancy-benign": {
+    "SuccessorCaps.takeOver, SuccessorDeleverager.takeOver, SuccessorGuardian.takeOver":
+      "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which call nobody back.",
     "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
     "MetaMorphoLossFeed._lossOf":
       "Adding up interest, Morpho Blue calls its own rate models and nobody else.",
@@ -208,6 +212,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "SuccessorGuardian._raisesLeft, SuccessorGuardian._readFormerState":
+      "Each needs its own part of the predecessor's `stateOf`.",
     "CompoundV2Interest._hasTimestamp, CompoundV2PauseAdapter._isWoundDown, CompoundV2PauseAdapter.isFreezeUndone, VenusCollateralAdapter._readRatios, VenusCollateralAdapter.eModesOf, VenusPauseAdapter.isFreezeUndone, VenusSwitches.backsLoans":
       "Takes some members of a tuple. A reserve factor that is not answered reads as 0, and such a market cannot be deprecated.",
     "CompoundV2CapAdapter._forward": "Compound's setters of caps return nothing.",
