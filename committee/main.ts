@@ -6,7 +6,7 @@ import { readVersion } from "./lib/version.ts";
 import { helpFor, readCommandLine } from "./commands/arguments.ts";
 import type { Arguments, InputOf } from "./commands/arguments.ts";
 import { isMemberSetup } from "./commands/setup-arguments.ts";
-import type { RunningNode } from "./node/running-node.ts";
+import type { StartedNode } from "./node/follow-successors.ts";
 
 const EXIT_UNEXPECTED = 1;
 const EXIT_DIFFERENT = 1;
@@ -71,7 +71,11 @@ async function execute(args: Arguments): Promise<boolean> {
   }
 
   const { hasSeat, isGateMember, loadConfig, requireSeat } = await import("./config.ts");
-  const config = loadConfig(args.config);
+  const named = loadConfig(args.config);
+  const config =
+    args.command === "run"
+      ? named
+      : await (await import("./commands/current-config.ts")).readCurrentConfig(named);
   switch (args.command) {
     case "doctor":
       if (args.passwordFile !== undefined) config.keys.passwordFile = args.passwordFile;
@@ -97,11 +101,15 @@ async function execute(args: Arguments): Promise<boolean> {
 }
 
 /** Only a member loads the peer network, and only one that scores markets the model's runtime. */
-async function startConfigured(config: NodeConfig): Promise<RunningNode> {
+async function startConfigured(config: NodeConfig): Promise<StartedNode> {
+  const { startFollowing } = await import("./node/follow-successors.ts");
+
   if ("model" in config) {
     const { startNode } = await import("./node/node.ts");
     const { openParts } = await import("./node/parts.ts");
-    return startNode(config, await openParts(config));
+    return startFollowing(config, async (current, openWatch) =>
+      startNode(current, await openParts(current), openWatch),
+    );
   }
 
   if ("member" in config) {
@@ -111,16 +119,21 @@ async function startConfigured(config: NodeConfig): Promise<RunningNode> {
 
   const { startSeatlessNode } = await import("./node/seatless.ts");
   const { openChainParts } = await import("./node/chain-parts.ts");
-  return startSeatlessNode(config, await openChainParts(config));
+  return startFollowing(config, async (current, openWatch) =>
+    startSeatlessNode(current, await openChainParts(current), openWatch),
+  );
 }
 
-async function startKeeper(input: InputOf<"keeper">): Promise<RunningNode> {
+async function startKeeper(input: InputOf<"keeper">): Promise<StartedNode> {
   const { explainPortInUse, prepareKeeper } = await import("./commands/keeper.ts");
   const { startSeatlessNode } = await import("./node/seatless.ts");
   const { openChainParts } = await import("./node/chain-parts.ts");
+  const { startFollowing } = await import("./node/follow-successors.ts");
 
   const { config, key } = await prepareKeeper(input);
-  return startSeatlessNode(config, await openChainParts(config, key)).catch(explainPortInUse);
+  return startFollowing(config, async (current, openWatch) =>
+    startSeatlessNode(current, await openChainParts(current, key), openWatch),
+  ).catch(explainPortInUse);
 }
 
 /** Strangers wrote some of the words: none may steer the terminal. */
@@ -128,7 +141,7 @@ function print(text: string): void {
   process.stdout.write(`${text.replaceAll(/[^\P{C}\n]/gu, "?")}\n`);
 }
 
-async function run(start: () => Promise<RunningNode>, exitWhenStdinCloses: boolean): Promise<void> {
+async function run(start: () => Promise<StartedNode>, exitWhenStdinCloses: boolean): Promise<void> {
   (await import("./lib/fast-crypto.ts")).useFastCrypto();
   const stopped = askedToStop(exitWhenStdinCloses);
   const starting = start();

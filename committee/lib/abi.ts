@@ -225,6 +225,10 @@ export const cancellerAbi = new Abi([
 
 export const seatAbi = new Abi(["function isHeld() view returns (bool)"]);
 
+export const successionsAbi = new Abi([
+  "function successorOf(address authority, address predecessor) view returns (address)",
+]);
+
 export const timelockAbi = new Abi([
   "function getMinDelay() view returns (uint256)",
   "function getTimestamp(bytes32 id) view returns (uint256)",

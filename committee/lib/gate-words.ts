@@ -4,4 +4,4 @@ export const OUTDATED_GATE =
 
 /** The same for operators, with the way out. */
 export const warnOfOutdatedGate = (canceller: string): string =>
-  `${OUTDATED_GATE} To replace it, add "replaces": "${canceller}" to "canceller" in the parameters, and run deploy.`;
+  `${OUTDATED_GATE} To replace it, add "${canceller}" to the list "replaces" in the parameters, and run deploy.`;

@@ -20,6 +20,7 @@ const URGENT_CHECKS: ReadonlySet<string> = new Set([
   "deleverager",
   "watch",
   "canceller",
+  "successor",
 ]);
 
 /** The checks are read by the clock, because a node without new blocks must alert too. */

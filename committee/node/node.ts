@@ -76,7 +76,11 @@ export const MEMBER_JOBS = {
 } satisfies Readonly<Record<string, OpenJob<Seat>>>;
 
 /** Starts a member's node on its parts; rejects with a sentence when it may not run, and closes the parts then. */
-export async function startNode(config: Config, parts: NodeParts): Promise<RunningNode> {
+export async function startNode(
+  config: Config,
+  parts: NodeParts,
+  openLastJob?: OpenJob<NodeDeps>,
+): Promise<RunningNode> {
   const closeModels = () => Promise.all([parts.model.close(), parts.shadowModel?.close()]);
   let deps: NodeDeps;
   try {
@@ -91,7 +95,8 @@ export async function startNode(config: Config, parts: NodeParts): Promise<Runni
     deps,
     openJobs: (node) => {
       const seat = openSeat(deps, parts, node);
-      return Object.values<OpenJob<Seat>>(MEMBER_JOBS).map((open) => open(seat, node));
+      const jobs = Object.values<OpenJob<Seat>>(MEMBER_JOBS).map((open) => open(seat, node));
+      return [...jobs, openLastJob?.(deps, node) ?? null];
     },
     release: async () => {
       for (const { rpc } of deps.mirrors) rpc.close();

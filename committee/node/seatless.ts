@@ -36,7 +36,11 @@ const SEATLESS_JOBS = {
 } satisfies Readonly<Record<string, OpenJob<SeatlessDeps>>>;
 
 /** Starts a node without a seat in a committee; rejects with a sentence when it may not run, and closes the parts then. */
-export async function startSeatlessNode(config: SeatlessConfig, parts: ChainParts): Promise<RunningNode> {
+export async function startSeatlessNode(
+  config: SeatlessConfig,
+  parts: ChainParts,
+  openLastJob?: OpenJob<SeatlessDeps>,
+): Promise<RunningNode> {
   const endpoints = await withMulticall(config, parts);
   const pace = (await mayPause(config, endpoints[0])) ? new Pace(parts.clock) : undefined;
   const deps = { ...assembleChain(config, { ...parts, endpoints }), pace };
@@ -45,6 +49,7 @@ export async function startSeatlessNode(config: SeatlessConfig, parts: ChainPart
   const openJobs = (node: NodeView) => [
     ...Object.values<OpenJob<SeatlessDeps>>(SEATLESS_JOBS).map((open) => open(deps, node)),
     watching ? new watching.ProposalWatch(deps, node, watching.governors) : null,
+    openLastJob?.(deps, node) ?? null,
   ];
 
   return RunningNode.start({ deps, openJobs });

@@ -65,6 +65,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "activate cancel cancelById gatedAfter gatedUntil governor isActive isExempt isExemptFor isExemptionRecorded isGated quorumVotes recordExemption retire riskOracle role roleSource",
   ],
   ["seatAbi", "IGuardianSeat", "isHeld"],
+  ["successionsAbi", "Successions", "successorOf"],
   ["timelockAbi", "TimelockController", "getMinDelay getTimestamp hasRole revokeRole"],
   ["conditionAbi", "IScoreCondition", "oracle requireScoreBelow"],
   [

@@ -270,6 +270,7 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
       "store",
       "sending",
       "deleverager",
+      "successor",
     ]);
 
     const taken = await keep("--status", (await keeper.waitFor("node.ready"))["http"]!).ended;

@@ -223,7 +223,9 @@ describe("Members of a committee that scores a governor with a canceller", () =>
       "a normal quorum can remove it",
     );
     const { watch } = nodes[0]!.status() as { watch: { warnings: string[] } };
-    expect(watch.warnings.join()).to.contain(`"replaces": "${(await canceller.getAddress()).toLowerCase()}"`);
+    expect(watch.warnings.join()).to.contain(
+      `"${(await canceller.getAddress()).toLowerCase()}" to the list "replaces"`,
+    );
 
     await dao.vote(drain, dao.proposer);
     await dao.untilDecided(drain);
