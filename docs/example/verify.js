@@ -23,7 +23,11 @@ async function submit({ address, name, compiler, constructorArguments, input }) 
   return etherscan.pollVerificationStatus(guid, address, name);
 }
 
-for (const [id, contract] of Object.entries(readJson("deployment.json").contracts)) {
+// Voters read a successor's source before it takes over.
+const record = readJson("deployment.json");
+const contracts = [record, ...(record.replacements ?? [])].flatMap((one) => Object.entries(one.contracts));
+
+for (const [id, contract] of contracts) {
   const { success, message } = await submit(contract).catch((error) => ({
     success: false,
     message: error.message,

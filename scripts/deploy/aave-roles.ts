@@ -28,6 +28,8 @@ export const AAVE = {
     "function removePoolAdmin(address admin)",
     "function addRiskAdmin(address admin)",
     "function addEmergencyAdmin(address admin)",
+    "function removeRiskAdmin(address admin)",
+    "function removeEmergencyAdmin(address admin)",
   ]),
   PoolInstance: new Interface([
     "function getConfiguration(address asset) view returns (tuple(uint256 data))",

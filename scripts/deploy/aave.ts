@@ -5,9 +5,10 @@ import { checkAaveMarkets } from "./aave-checks.ts";
 import { AAVE, ROLE_METHODS, adminOf, grantSteps, handOverSteps, rightsFor } from "./aave-roles.ts";
 import { differencesOf } from "./differences.ts";
 import type { Adapters, BreakwaterInput, CoreContracts, GuardedMarket } from "./core.ts";
+import { planRevocation } from "./listings.ts";
 import { ParametersError } from "./parameters.ts";
-import { addressOf } from "./plan.ts";
-import type { Plan } from "./plan.ts";
+import { addressOf, callOf } from "./plan.ts";
+import type { Plan, Step } from "./plan.ts";
 import type { Deployed, Protocol } from "./protocol.ts";
 import { excessiveCaps, limitingCaps } from "./supply-caps.ts";
 
@@ -78,11 +79,28 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
     handOver: (timelock) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
     checkMarkets: (markets) => checkAaveMarkets(reader, input, markets),
     checkRoles: (deployed) => checkRoles(input, deployed, deployer),
+    listRevocations: (adapter) => listRevocations(acl, admin, adapter),
     canChangeTerms: async (account) => (await acl.isRiskAdmin(account)) || acl.isPoolAdmin(account),
     advice: async () => [...(await excessiveCaps(reader, input)), ...(await limitingCaps(input))],
   };
   return protocol;
 };
+
+const REMOVALS = [
+  ["RISK_ADMIN", "removeRiskAdmin"],
+  ["EMERGENCY_ADMIN", "removeEmergencyAdmin"],
+] as const;
+
+function listRevocations(acl: ACLManager, admin: string, adapter: string): readonly Step[] {
+  return REMOVALS.map(([role, remove]) => {
+    const { to: target, data } = callOf(acl, remove, [adapter]);
+    const [, holds] = ROLE_METHODS[role];
+
+    return planRevocation({ role: `Aave's ${role}`, adapter, admin }, { target, data }, () =>
+      acl[holds](adapter),
+    );
+  });
+}
 
 async function checkRoles(
   { aave: { acl }, parameters }: Input,

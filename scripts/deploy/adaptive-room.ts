@@ -20,7 +20,7 @@ export const FIXED_ROOM = { multiple: 0, halfLife: 0, leastRoomBps: 0 } as const
 export const isAdaptive = (rules: AdaptiveRules): boolean => rules.some(({ multiple }) => multiple !== 0);
 
 export const NO_ADAPTIVE_ROOM =
-  'the deployed TrailingCaps is of release 0.6.0 or earlier, and has no adaptive headroom: remove the key "adaptive", or give the file another name for a new deployment';
+  'the deployed TrailingCaps is of release 0.6.0 or earlier, and has no adaptive headroom: remove the key "adaptive", or add its address to the list "replaces"';
 
 /** Reads the code, because a call that reverts looks the same as an endpoint that fails. False where there is no code yet. */
 export async function lacksAdaptiveRoom(contract: TrailingCaps): Promise<boolean> {

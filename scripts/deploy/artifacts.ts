@@ -62,7 +62,8 @@ const artifacts = new Map<string, Artifact>();
 export function readArtifact(name: string): Artifact {
   const known = artifacts.get(name);
   if (known !== undefined) return known;
-  ours ??= filesIn(OURS);
+  // It may have been compiled since the folder was read.
+  if (!ours?.has(name)) ours = filesIn(OURS);
   const folder = ours.has(name) ? OURS : resolve("artifacts");
   const file = ours.get(name) ?? filesIn(folder).get(name);
   if (file === undefined)

@@ -13,8 +13,6 @@ export const cancellerSchema = z.strictObject({
   governor: address.transform(getAddress),
   treasuryFeed: address.transform(getAddress).optional(),
   fromBlock: whole(0).optional(),
-  /** The canceller that gates the governor so far. */
-  replaces: address.transform(getAddress).optional(),
   risk: z
     .strictObject({
       elevatedFromBps: risk.elevatedFromBps.default(20_00),

@@ -12,6 +12,7 @@ import { isOn } from "./other-cancellers.ts";
 import type { FoundCanceller } from "./other-cancellers.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Step } from "./plan.ts";
+import { adviseReplacing } from "./replaces-parameter.ts";
 
 /** The beginning of a sentence about a canceller without its role. It says whether another one gates the governor. */
 function describeAbsence({ others }: Gate): string {
@@ -79,9 +80,7 @@ async function compareOther(gate: Gate, other: FoundCanceller): Promise<readonly
   if (other.isActive) {
     const sentence = `the canceller ${address} is not retired`;
     if (address !== replaces)
-      return [
-        { sentence: `${sentence}: to retire it, set "replaces": "${address}" in "canceller"`, steps: [] },
-      ];
+      return [{ sentence: `${sentence}: to retire it, ${adviseReplacing(address)}`, steps: [] }];
 
     const reason = "it keeps its role, and goes on gating the proposals that it holds";
     const call = callOf(contract, "retire", []);

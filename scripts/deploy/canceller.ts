@@ -19,6 +19,7 @@ import { ParametersError } from "./parameters.ts";
 import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
 import type { DeploymentRecord } from "./record.ts";
 import { findStanding, listRecordedAddresses, refuseToForgetGate } from "./recorded-cancellers.ts";
+import { adviseReplacing } from "./replaces-parameter.ts";
 import { checkScoreWindow, findDefaultWindow } from "./score-window.ts";
 
 interface CancellerInput {
@@ -27,6 +28,8 @@ interface CancellerInput {
   readonly reviewed: Pick<NetworkParameters, "canceller" | "brake"> & {
     readonly parameters: { readonly oracle: { readonly roundLength: number; readonly maxAge: number } };
   };
+  /** The cancellers that `replaces` names. */
+  readonly replaces?: readonly string[] | undefined;
   readonly record: DeploymentRecord | undefined;
   /** The recorded contracts that are on the chain. */
   readonly known: Readonly<Record<string, KnownContract>>;
@@ -36,6 +39,8 @@ interface CancellerInput {
 }
 
 interface SectionInput extends CancellerInput {
+  /** The one of them that gates the governor so far. */
+  readonly replaced: string | undefined;
   /** The recorded canceller that the parameters mean. Undefined if there is none yet, or if they replace it. */
   readonly standing: KnownContract | undefined;
   readonly refuse: CheckedSection["refuse"];
@@ -46,15 +51,14 @@ interface SectionInput extends CancellerInput {
  * the DAO activates it. It shares the seat that the governor has.
  */
 function listRenewed(
-  { reviewed, standing, isLive }: SectionInput,
+  { replaced, standing, isLive }: SectionInput,
   dao: ExistingDao,
   { seat }: Cancellers,
 ): Readonly<Record<string, KnownContract | RenewedContract>> {
-  const replaces = reviewed.canceller?.replaces;
   const name = nameCanceller(dao);
 
   return {
-    ...(replaces !== undefined && { [name]: { salt: hashOfText(replaces) } }),
+    ...(replaced !== undefined && { [name]: { salt: hashOfText(replaced) } }),
     ...(standing !== undefined && isLive && { [name]: { ...standing, isPinned: true } }),
     ...(seat !== null && { GuardianSeat: { address: seat, constructorArguments: "", isPinned: true } }),
   };
@@ -66,17 +70,27 @@ export async function openCanceller(given: CancellerInput) {
   const { canceller: parameters, brake } = reviewed;
   if (parameters === undefined) {
     await refuseToForgetGate(reader, record);
+    const [named] = given.replaces ?? [];
+    if (named !== undefined)
+      throw new ParametersError(
+        `"replaces" names ${named}, which is no contract that the file asks for: remove it.`,
+      );
     return undefined;
   }
 
-  const { replaces } = parameters;
   const recorded = await findStanding(reader, record);
+  const replaces = given.replaces?.find((address) => address === recorded?.address) ?? given.replaces?.at(-1);
   const refusals = new Set<string>();
   const refuse = (sentence: string): void => {
     if (given.isChecking !== true || recorded === undefined) throw new ParametersError(sentence);
     refusals.add(sentence);
   };
-  const input = { ...given, standing: recorded?.address === replaces ? undefined : recorded, refuse };
+  const input = {
+    ...given,
+    replaced: replaces,
+    standing: recorded?.address === replaces ? undefined : recorded,
+    refuse,
+  };
 
   const { dao, terms, notices } = await checkSection(input, parameters);
   if (parameters.treasuryFeed !== undefined)
@@ -109,19 +123,19 @@ export async function openCanceller(given: CancellerInput) {
 
 /** Reads the governor's cancellers, and refuses parameters that contradict them. */
 async function openCancellers(input: SectionInput, dao: ExistingDao): Promise<Cancellers> {
-  const { chain, reader, reviewed, record, known } = input;
-  const replaces = reviewed.canceller?.replaces;
+  const { chain, reader, record, known, replaces = [], replaced } = input;
   const standing = input.standing?.address;
 
   const search = {
     ownSeat: known["GuardianSeat"]?.address,
     recorded: listRecordedAddresses(record),
-    replaces,
+    replaces: replaced,
   };
   const cancellers = await readCancellers(chain, reader, dao, search);
-  if (replaces !== undefined && !cancellers.found.some(({ address }) => address === replaces)) {
+  const stranger = replaces.find((named) => !cancellers.found.some(({ address }) => address === named));
+  if (stranger !== undefined) {
     input.refuse(
-      `canceller.replaces (${replaces}) is no canceller of the governor ${dao.governor}: name the one that gates it so far, or remove the key.`,
+      `"replaces" names ${stranger}, which is no canceller of the governor ${dao.governor}, and no other contract that deploy can replace: correct the address, or remove it.`,
     );
   }
 
@@ -133,7 +147,7 @@ async function openCancellers(input: SectionInput, dao: ExistingDao): Promise<Ca
   ) {
     input.refuse(
       `The governor's seat is with the GuardianSeat ${seat}, which the canceller ${standing} does not use. Use the file that ` +
-        `deployed that seat, or add "replaces": "${standing}" to "canceller".`,
+        `deployed that seat, or ${adviseReplacing(standing)}.`,
     );
   }
 
@@ -197,7 +211,7 @@ async function refuseToReplace(
 
   input.refuse(
     `The canceller ${address} cannot change what was fixed at its creation: ${differences.join("; ")}. Undo that change, or ` +
-      `replace the canceller: add "replaces": "${address}" to "canceller".`,
+      `replace the canceller: ${adviseReplacing(address)}.`,
   );
 }
 

@@ -2,6 +2,8 @@ import { ChainError } from "../../committee/chain/errors.ts";
 import type { Rpc } from "../../committee/chain/rpc.ts";
 import { linked, namesOfImmutables, withoutMetadata } from "./artifacts.ts";
 import type { Artifact } from "./artifacts.ts";
+import { findKnownFault } from "./known-faults.ts";
+import type { KnownFault } from "./known-faults.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
 import released from "./released.json" with { type: "json" };
 
@@ -54,9 +56,14 @@ async function leftBy(rpc: Pick<Rpc, "send">, address: string, code: string): Pr
  */
 export async function checkCode(
   rpc: Pick<Rpc, "send">,
-  { address, code, artifact }: PlannedContract,
+  contract: PlannedContract,
   { contracts }: Plan,
-): Promise<{ readonly differences: readonly string[]; readonly release?: string }> {
+): Promise<{
+  readonly differences: readonly string[];
+  readonly release?: string;
+  readonly fault?: KnownFault | undefined;
+}> {
+  const { address, code, artifact } = contract;
   const live = (await rpc.send("eth_getCode", [address, "latest"], SIGNAL)) as string;
   if (live === "0x") return { differences: ["there is no code at the address"] };
   const isLive = (other: string | null, ignored: Places = []): boolean =>
@@ -68,7 +75,7 @@ export async function checkCode(
     if (earlier === undefined) continue;
     const creation = linked({ ...artifact, ...earlier }, libraries) + code.slice(artifact.bytecode.length);
     if (isLive(await leftBy(rpc, address, creation), earlier.readAtCreation))
-      return { differences: [], release };
+      return { differences: [], release, fault: findKnownFault(contract, release) };
   }
   if (reviewed === null) return { differences: ["its constructor refuses the reviewed arguments today"] };
   return { differences: codeDifferences(artifact, live, reviewed) };

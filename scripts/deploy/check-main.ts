@@ -3,6 +3,8 @@ import { messageOf } from "../../committee/lib/errors.ts";
 import { openSubject } from "./check-subject.ts";
 import type { Finding } from "./check.ts";
 import type { checkCommand, InputOf } from "./commands.ts";
+import { describeFaults } from "./known-faults.ts";
+import type { KnownFault } from "./known-faults.ts";
 
 const WATCH_MS = 60_000;
 
@@ -19,8 +21,9 @@ export async function main({ parameters, rpc, from, watch }: InputOf<typeof chec
     write(`${mark}NOTE  ${notice}`);
   });
   const { findDifferences, hasLoweredValues = false, unscored = null } = subject;
-  const { compare, compareAgain } = tellChanges(findDifferences, write);
+  const { compare, compareAgain, faults } = tellChanges(findDifferences, write);
   const { differing, parts } = await compare();
+  for (const line of describeFaults([...faults.values()], parameters)) write(line);
   process.exitCode = differing === 0 ? 0 : 1;
   write(
     differing === 0
@@ -38,13 +41,15 @@ export async function main({ parameters, rpc, from, watch }: InputOf<typeof chec
 /** Writes a line for each part of a deployment, and later, behind a mark, only lines that have changed. */
 export function tellChanges(check: () => AsyncIterable<Finding>, write: (line: string) => void) {
   const lines = new Map<string, string>();
+  const faults = new Map<string, KnownFault>();
   const say = (what: string, line: string, mark: string): void => {
     if (lines.get(what) !== line) write(`${mark}${line}`);
     lines.set(what, line);
   };
   const compare = async (mark = "") => {
     let [differing, parts] = [0, 0];
-    for await (const { what, differences, release } of check()) {
+    for await (const { what, differences, release, fault } of check()) {
+      if (fault !== undefined) faults.set(what, fault);
       const isSame = differences.length === 0;
       parts += 1;
       if (!isSame) differing += 1;
@@ -69,5 +74,5 @@ export function tellChanges(check: () => AsyncIterable<Finding>, write: (line: s
       return false;
     }
   };
-  return { compare, compareAgain };
+  return { compare, compareAgain, faults };
 }

@@ -5,7 +5,8 @@ import type { Rpc } from "../../committee/chain/rpc.ts";
 import type { AnyBreakwater } from "./breakwater-plan.ts";
 import type { MarketInput } from "./core.ts";
 import { addressOf } from "./plan.ts";
-import type { Plan } from "./plan.ts";
+import type { Plan, Step } from "./plan.ts";
+import type { Replacement } from "./replaced.ts";
 
 export interface CheckInput extends Omit<MarketInput, "market"> {
   readonly plan: Plan;
@@ -14,6 +15,9 @@ export interface CheckInput extends Omit<MarketInput, "market"> {
   readonly proposers: readonly string[];
   readonly fromBlock: number;
   readonly rpc: Pick<Rpc, "send">;
+  readonly replacing?: { readonly replacements: readonly Replacement[] } | null;
+  /** They take their roles from the adapters that were replaced. */
+  readonly revocations?: readonly Step[];
 }
 
 type EventSource = Pick<CheckInput, "rpc" | "fromBlock">;
@@ -75,6 +79,7 @@ export const checkRoles = async (
   const names = new Map(
     Object.values(reviewedRoles(input))
       .flatMap((holders) => Object.keys(holders))
+      .concat("SUCCESSOR_ROLE")
       .map((name) => [hashOf(name), name]),
   );
   return (await roleDifferences(input, contract, reviewed)).map(

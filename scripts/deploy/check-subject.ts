@@ -27,7 +27,7 @@ function readSubject(file: string, url: string, from: string | undefined) {
       return { findDifferences: () => checkGate(gate), listNotices: gate.listNotices };
     };
 
-    return { plan, hasGate: true };
+    return { plan, dependsOnVotes: true };
   }
 
   if (isDeleveragerAlone(file)) {
@@ -36,7 +36,7 @@ function readSubject(file: string, url: string, from: string | undefined) {
       return { findDifferences: () => checkAlone(alone), listNotices: () => Promise.resolve([]) };
     };
 
-    return { plan, hasGate: false };
+    return { plan, dependsOnVotes: false };
   }
 
   const reviewed = readNetworkParameters(file);
@@ -60,15 +60,15 @@ function readSubject(file: string, url: string, from: string | undefined) {
     };
   };
 
-  return { plan, hasGate: reviewed.canceller !== undefined };
+  return { plan, dependsOnVotes: reviewed.canceller !== undefined || reviewed.replaces.length > 0 };
 }
 
 /** A notice that only counts down stays the same notice. */
 const dropCountdown = (notice: string): string => notice.replace(/next \d+|\d+ more/, "");
 
 /**
- * Each call of `findDifferences` is one pass. The DAO's votes decide which canceller a file means, so a file with a gate is
- * planned anew for every later pass, and that pass finds what a fresh `check` would find.
+ * Each call of `findDifferences` is one pass. The DAO's votes decide which contracts a file with a gate or with `replaces`
+ * means, so it is planned anew for every later pass, and that pass finds what a fresh `check` would find.
  *
  * @param tell Gets each notice that the pass before did not have.
  */
@@ -76,7 +76,7 @@ export async function openSubject(
   { file, url, from }: { readonly file: string; readonly url: string; readonly from?: string | undefined },
   tell: (notice: string) => void,
 ) {
-  const { plan, hasGate } = readSubject(file, url, from);
+  const { plan, dependsOnVotes } = readSubject(file, url, from);
   let planned = await plan();
   let told: ReadonlySet<string> | undefined;
   let wasRefused = false;
@@ -95,7 +95,7 @@ export async function openSubject(
   }
 
   async function* findDifferences(): AsyncGenerator<Finding> {
-    if (hasGate && told !== undefined) yield* planAgain();
+    if (dependsOnVotes && told !== undefined) yield* planAgain();
 
     const notices = await planned.listNotices();
     for (const notice of notices) if (told?.has(dropCountdown(notice)) !== true) tell(notice);

@@ -13,8 +13,10 @@ import { checkCode } from "./check-code.ts";
 import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
-import { addressOf } from "./plan.ts";
+import type { KnownFault } from "./known-faults.ts";
+import { addressOf, openSteps } from "./plan.ts";
 import type { EventsOf } from "./protocol.ts";
+import type { Replacement } from "./replaced.ts";
 
 /** One thing that was compared. */
 export interface Finding {
@@ -23,6 +25,7 @@ export interface Finding {
   readonly differences: readonly string[];
   /** Of code that is not today's: the earlier release that has it. */
   readonly release?: string;
+  readonly fault?: KnownFault | undefined;
 }
 
 /** Nothing waits in the timelock but policies that were reviewed, until the adapters have their roles. */
@@ -145,6 +148,21 @@ const partsOfCaps = ({ caps }: AnyBreakwater): readonly Part[] => {
   ];
 };
 
+export const describeOpenReplacement = ({ replaced }: Replacement): string =>
+  `no successor has taken over from ${Object.keys(replaced).join(", ")} yet`;
+
+/** That no replacement is open, and that no replaced adapter has a role. */
+function listReplacementParts({ replacing, revocations = [] }: CheckInput): readonly Part[] {
+  const open = replacing?.replacements.map(describeOpenReplacement) ?? [];
+  if (open.length + revocations.length === 0) return [];
+
+  const compare = async (): Promise<readonly string[]> => [
+    ...open,
+    ...(await openSteps(revocations)).map(({ title }) => `"${title}" is not done`),
+  ];
+  return [["replacements", compare]];
+}
+
 /** ITrailingCaps.Reason. */
 const OWNED_BY_STEWARD = 3n;
 
@@ -183,6 +201,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       () => checkMarket(breakwater, market),
     ]),
     ...partsOfCaps(breakwater),
+    ...listReplacementParts(input),
     ...(deleverager === null
       ? []
       : [["policies of the deleverager", () => deleverager.differences(events)] as const]),

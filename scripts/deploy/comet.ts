@@ -12,6 +12,7 @@ import {
   grantOf,
   lentReserve,
   named,
+  planRevocation,
   requireOffered,
 } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
@@ -151,6 +152,7 @@ export async function onComet(
         ...differencesOf(pauses, isPauser, "pause adapter.pause guardian"),
       ];
     },
+    listRevocations: (adapter) => (market.behind === null ? [] : [planDismissal(market, adapter)]),
     advice: () =>
       Promise.resolve(
         usesOf(reviewed)[1]
@@ -221,6 +223,13 @@ function admissionSteps(plan: Plan, market: Market, adapter: string): readonly S
       () => admins.isAdmitted(adapter),
     ),
   ];
+}
+
+function planDismissal({ reader, admin, permits }: Market, adapter: string): Step {
+  const call = ABI.at(permits).setAdmission(adapter, false);
+  const holds = (): Promise<boolean> => reader.at(ADMINS, permits).isAdmitted(adapter);
+
+  return planRevocation({ role: "the market admin's role", adapter, admin }, call, holds);
 }
 
 function pauserSteps({ admin, addresses, comet, configurator }: Market, adapter: string): readonly Step[] {

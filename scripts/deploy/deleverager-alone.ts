@@ -10,13 +10,17 @@ import { requireAaveVersion } from "./aave-version.ts";
 import { createSender, openChain, waitForFinality } from "./chain.ts";
 import { checkCode } from "./check-code.ts";
 import { eventsOf, hashOf, roleDifferences } from "./check-roles.ts";
-import { answered } from "./check.ts";
+import { answered, describeOpenReplacement } from "./check.ts";
 import type { Finding } from "./check.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
 import { Plan, addressOf, carryOut, openSteps } from "./plan.ts";
 import { explainWith, readRecord, writeRecord } from "./record.ts";
+import { readStandingContracts } from "./replaced.ts";
+import type { Replacement } from "./replaced.ts";
+import { identifyReplaced, listSuccessors } from "./replacements.ts";
+import { replacesSchema } from "./replaces-parameter.ts";
 import { say } from "./stages.ts";
 
 const account = address
@@ -28,6 +32,7 @@ const schema = z.strictObject({
   notes: z.record(z.string(), z.string()).optional(),
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   addressesProvider: account,
+  replaces: replacesSchema,
   deleverager: z.strictObject({
     /** Holds every role: may disable an asset, and enable it again. */
     admin: account,
@@ -54,7 +59,12 @@ export type AloneDeployment = Awaited<ReturnType<typeof openAlone>>;
 /** Reads the parameters and plans the deleverager on the endpoint's chain. Its address does not depend on who deploys. */
 export async function openAlone(file: string, url: string) {
   const source = readJsonFile(file);
-  const { chainId, addressesProvider, deleverager } = parseWith(schema, () => [], file, source.json, source);
+  const {
+    chainId,
+    addressesProvider,
+    deleverager,
+    replaces = [],
+  } = parseWith(schema, () => [], file, source.json, source);
   const chain = await openChain(url);
   if (chainId !== chain.chainId)
     throw new ParametersError(
@@ -67,9 +77,10 @@ export async function openAlone(file: string, url: string) {
   if (record?.contracts["Committee"] !== undefined)
     throw new ParametersError(`${folder}/ records a deployment with a committee: give ${file} another name.`);
 
-  // Borrowers have approved the contract that stands, so it stays whatever the file says now.
-  const recorded = record?.contracts["Deleverager"];
-  const isLive = recorded !== undefined && (await chain.provider.getCode(recorded.address)) !== "0x";
+  // Borrowers have approved the contract that stands, so it stays unless "replaces" names it.
+  const standing = await readStandingContracts(new Plan(chain.provider, name), record);
+  const recorded = standing.known["Deleverager"];
+  const isLive = recorded !== undefined;
   const plan = new Plan(
     chain.provider,
     `${name} ${addressesProvider}`,
@@ -79,8 +90,34 @@ export async function openAlone(file: string, url: string) {
   const { pool } = await aaveMarketAt(plan, addressesProvider, { tokens: {}, feeds: {} });
   await requireAaveVersion(plan, addressesProvider, ["deleverager"]);
   const { admin, brake } = deleverager;
-  const contract = plan.create("Deleverager", [addressesProvider, ZeroAddress, admin, brake ?? ZeroAddress]);
-  return { name, folder, chain, plan, contract, record, isLive, admin, brake, pool: addressOf(pool) };
+  const args = [addressesProvider, ZeroAddress, admin, brake ?? ZeroAddress];
+  const contract = plan.create("Deleverager", args);
+
+  const isNamed = identifyReplaced(replaces, standing, false).ids.length > 0;
+  const replacing = isNamed
+    ? planSuccessor(plan, { installer: admin, replaced: { Deleverager: addressOf(contract) } }, args)
+    : null;
+  return {
+    name,
+    folder,
+    chain,
+    plan,
+    contract,
+    record,
+    isLive,
+    replacing,
+    admin,
+    brake,
+    pool: addressOf(pool),
+  };
+}
+
+function planSuccessor({ provider }: Plan, replacement: Replacement, args: readonly unknown[]) {
+  const plan = new Plan(provider, "successor", listSuccessors([replacement]));
+  plan.create("Deleverager", args);
+  plan.create("Successions");
+
+  return { plan, replacement };
 }
 
 /** Shows the plan, and with a key carries it out. */
@@ -91,7 +128,10 @@ export async function deployAlone(deployment: AloneDeployment, key: SigningKey |
   say(`${name} on chain ${chain.chainId}: a deleverager alone at ${address}, for the pool ${pool}.`);
 
   if (step === undefined) {
-    if (!deployment.isLive) await recordAlone(deployment, ZeroAddress, 0);
+    const { isLive, record } = deployment;
+    if (!isLive) await recordAlone(deployment, ZeroAddress, 0);
+    else if (record?.replacements !== undefined)
+      await recordAlone(deployment, record.deployer, record.fromBlock);
     say(
       `It stands already, and this command changes nothing of it. ${folder}/ has the address. Compare it: npx breakwater check.`,
     );
@@ -125,13 +165,13 @@ export async function deployAlone(deployment: AloneDeployment, key: SigningKey |
 }
 
 async function recordAlone(
-  { folder, chain, plan, pool }: AloneDeployment,
+  { folder, chain, plan, pool, isLive }: AloneDeployment,
   deployer: string,
   fromBlock: number,
 ): Promise<void> {
   const multicall = await findOwnMulticall(chain.provider);
   const about = { chainId: chain.chainId, deployer, fromBlock, multicall, pools: [{ pool, assets: {} }] };
-  writeRecord(folder, plan, NO_MARKETS, about);
+  writeRecord(folder, plan, NO_MARKETS, about, isLive);
 }
 
 /** Compares the deleverager's code, its roles and its assets with what was reviewed, one finding each. */
@@ -174,4 +214,6 @@ export async function* checkAlone(deployment: AloneDeployment): AsyncGenerator<F
     };
   yield { what: "roles of Deleverager", differences: await answered(compareRoles) };
   yield { what: "assets of the deleverager", differences: await answered(listDisabled) };
+  if (deployment.replacing !== null)
+    yield { what: "replacements", differences: [describeOpenReplacement(deployment.replacing.replacement)] };
 }

@@ -10,6 +10,7 @@ import { cancellerSchema, findCancellerProblems } from "./canceller-parameters.t
 import { MARKET_KEYS, committeeOf, schema as schemaWithPool } from "./network-parameters.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
 import { whole } from "./policies.ts";
+import { replacesSchema } from "./replaces-parameter.ts";
 
 const MOST_MEMBERS = 31;
 /** `QuorumReports.MAX_AGE_LIMIT`. */
@@ -37,6 +38,7 @@ export const schema = z.strictObject({
   oracle: oracleSchema.optional(),
   brake: account.optional(),
   committee: committeeSchema,
+  replaces: replacesSchema,
 });
 
 type Reviewed = z.infer<typeof schema>;

@@ -60,7 +60,16 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
     brake: reviewed.brake,
     parameters: { oracle },
   };
-  const gate = await openCanceller({ chain, reader, reviewed: section, record, known, isLive, isChecking });
+  const gate = await openCanceller({
+    replaces: reviewed.replaces,
+    chain,
+    reader,
+    reviewed: section,
+    record,
+    known,
+    isLive,
+    isChecking,
+  });
   if (gate === undefined) throw new Error("The parameters of a gate have a canceller.");
 
   const plan = new Plan(chain.provider, `${name} ${dao.governor}`, { ...known, ...gate.renewed });

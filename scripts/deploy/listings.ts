@@ -69,6 +69,20 @@ export function grantOf(
   return { ...stepOf(title, by, { to, data }, gas, isDone), reason };
 }
 
+/** The admin's call that takes a role from a replaced adapter. */
+export function planRevocation(
+  { role, adapter, admin }: Readonly<Record<"role" | "adapter" | "admin", string>>,
+  call: Parameters<typeof grantOf>[2],
+  holds: () => Promise<boolean>,
+): Step {
+  return grantOf(
+    [`Revoke ${role} from ${adapter}`, "that adapter is replaced"],
+    admin,
+    call,
+    async () => !(await holds()),
+  );
+}
+
 type Rung = keyof GuardianParameters["rungs"];
 
 /** Refuses whatever the policies ask for and the protocol lacks. */

@@ -13,7 +13,7 @@ import { explainWith } from "./record.ts";
 import { record, say, showPlan } from "./stages.ts";
 import type { Batch } from "./timelock.ts";
 
-const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDeployment): CheckInput => ({
+export const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDeployment): CheckInput => ({
   ...input,
   ...deployment,
   rpc: chain.rpc,
@@ -76,11 +76,12 @@ export async function change(
 }
 
 const CANNOT_MEND =
-  "No proposal from here mends what differs above. Code and what is fixed in it take a new deployment: give the file another name. " +
+  "No proposal from here mends what differs above. Code and what is fixed in it take a new contract: " +
+  'name a hook, adapter, ledger or deleverager in "replaces", or give the file another name for a new deployment. ' +
   "A suspended member, a role on the market that is too much and an operation that others scheduled are for the DAO to decide.";
 
 /** The timelock's part is tried before anybody is asked for it, once the contracts, roles and bonds that it needs are there. */
-async function rehearseChanges(
+export async function rehearseChanges(
   { breakwater, chain, plan }: OpenDeployment,
   { canBeTried, batches }: LivePlan,
 ): Promise<void> {

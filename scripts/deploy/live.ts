@@ -1,6 +1,7 @@
 import { concat, id as hashOfText, toBeHex } from "ethers";
 import { Abi } from "../../committee/lib/calls.ts";
 import { LIST_MARKETS, readChanges } from "./changes.ts";
+import type { Changes } from "./changes.ts";
 import { eventsOf } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { addressFrom } from "./listings.ts";
@@ -134,6 +135,42 @@ function cancelStep(
   return stepOf(title, byVote ? cancel.to : proposer, byVote ? relayed : cancel, SCHEDULE_GAS, never);
 }
 
+type Batches = Pick<Changes, "batches" | "voted">;
+
+/** Separates the timelock's operations from the calls of a governor's proposal. */
+async function sortBatches(input: CheckInput, { batches, voted }: Batches, byVote: boolean) {
+  const all = await Promise.all(
+    batches.map(async (batch) => ({ ...batch, ...(await operationFor(input, batch)) })),
+  );
+  const timed = all.filter(({ readyAt }) => !byVote || readyAt !== 0n);
+  const votes = [...all.filter((one) => !timed.includes(one)), ...voted].flatMap((one) =>
+    voteSteps(addressOf(input.breakwater.timelock), one),
+  );
+
+  return { timed, votes };
+}
+
+/** Takes these batches through the timelock, and leaves all else as it is. */
+export async function planBatches(
+  input: CheckInput,
+  preferred: readonly (string | undefined)[],
+  changes: Batches,
+): Promise<LivePlan> {
+  const proposer = await proposerOf(input, preferred);
+  const byVote = await isGovernor(input, proposer);
+  const { timed, votes } = await sortBatches(input, changes, byVote);
+  const { schedules, executes, waits } = await timelockSteps(input, timed, proposer);
+
+  return {
+    steps: [...schedules, ...executes, ...votes],
+    batches: changes.batches,
+    waiting: waits,
+    proposer,
+    governor: byVote ? proposer : input.breakwater.governance?.governor,
+    canBeTried: changes.batches.length > 0 && schedules.length + votes.length > 0,
+  };
+}
+
 /**
  * Policies that the first deployment scheduled are executed if the file still has them. All that `deploy` scheduled and the file
  * no longer has is cancelled first, since anybody could execute it.
@@ -158,13 +195,7 @@ export async function planLive(
   const isCovered = ({ calls }: Batch) =>
     calls.every(({ data }) => first.some((step) => step.data.includes(data.slice(2))));
   const batches = changes.batches.filter((batch) => !isCovered(batch));
-  const all = await Promise.all(
-    batches.map(async (batch) => ({ ...batch, ...(await operationFor(input, batch)) })),
-  );
-  const timed = all.filter(({ readyAt }) => !byVote || readyAt !== 0n);
-  const votes = [...all.filter((one) => !timed.includes(one)), ...changes.voted].flatMap((one) =>
-    voteSteps(timelock, one),
-  );
+  const { timed, votes } = await sortBatches(input, { ...changes, batches }, byVote);
   const wanted = [...first, ...timed].map(({ operation }) => operation);
   const cancels = pending
     .filter((one) => !wanted.includes(one))

@@ -16,6 +16,8 @@ import { ParametersError, horizonProblem } from "./parameters.ts";
 import { carryOut, openSteps } from "./plan.ts";
 import type { Step } from "./plan.ts";
 import { explainWith } from "./record.ts";
+import { replaceAlone } from "./replace-alone.ts";
+import { replace } from "./replace-main.ts";
 import { record, say, showPlan } from "./stages.ts";
 
 /** A horizon that nodes do not score may stay where a live deployment has it already. */
@@ -59,7 +61,11 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
     return;
   }
   if (isDeleveragerAlone(args.parameters)) {
-    await deployAlone(await openAlone(args.parameters, args.rpc), args.send ? key : undefined);
+    const alone = await openAlone(args.parameters, args.rpc);
+    if (!(await replaceAlone(alone, args.send ? key : undefined))) return;
+
+    const replaced = alone.replacing === null ? alone : await openAlone(args.parameters, args.rpc);
+    await deployAlone(replaced, args.send ? key : undefined);
     return;
   }
   const reopen = () => openDeployment(args.parameters, args.rpc, signer ?? args.from);
@@ -68,7 +74,8 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   for (const notice of deployment.notices) say(notice);
   await checkHorizon(deployment, args.parameters);
   if (deployment.isLive) {
-    await change(deployment, reopen, args.send ? key : undefined, signer);
+    const replaced = await replace(deployment, reopen, args.send ? key : undefined, signer);
+    if (replaced !== null) await change(replaced, reopen, args.send ? key : undefined, signer);
     await showCondition(deployment);
     return;
   }

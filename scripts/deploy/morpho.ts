@@ -13,6 +13,7 @@ import {
   lentReserve,
   named,
   orNull,
+  planRevocation,
   requireOffered,
 } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
@@ -175,6 +176,13 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
     checkRoles: async ({ pauseAdapter }, eventsOf) => [
       ...differencesOf(true, await ask(calls.isSentinel(addressOf(pauseAdapter))), "adapter.sentinel"),
       ...(await revocableRaises(vault, addressOf(pauseAdapter), eventsOf)),
+    ],
+    listRevocations: (adapter) => [
+      planRevocation(
+        { role: "the sentinel's role", adapter, admin: common.admin },
+        calls.setIsSentinel(adapter, false),
+        () => ask(calls.isSentinel(adapter)),
+      ),
     ],
     advice: () => {
       const others = new Set([...state.inner, ...state.unread]);

@@ -26,6 +26,7 @@ import {
   parseMarketParameters,
 } from "./parameters.ts";
 import { vaultStewardSchema } from "./policies.ts";
+import { replacesSchema } from "./replaces-parameter.ts";
 
 const address = anyAddress.transform(getAddress);
 const hash = hex(32, "a hash");
@@ -105,6 +106,7 @@ export const schema = z.strictObject({
   canceller: cancellerSchema.optional(),
   /** Creates a `ScoreCondition`, as `governance` and `canceller` do too. */
   scoreCondition: z.boolean().default(false),
+  replaces: replacesSchema,
 });
 
 const vaultSchema = schema.extend({ steward: z.record(z.string(), vaultStewardSchema) });
@@ -162,7 +164,7 @@ export const readNetworkParameters = (file: string) => {
   const source = readJsonFile(file);
   const read = parseMarketParameters(schemaOf(file, source.json), file, source.json, source);
   const { named, others } = splitOffMarkets(read);
-  const { chainId, brake, governance, canceller, scoreCondition, ...parameters } = others;
+  const { chainId, brake, governance, canceller, scoreCondition, replaces = [], ...parameters } = others;
   if (governance !== undefined && canceller !== undefined) {
     throw new ParametersError(
       `${file} has both "governance" and "canceller": keep "canceller" if the DAO has a governor, and "governance" to give it one.`,
@@ -206,6 +208,7 @@ export const readNetworkParameters = (file: string) => {
     ...named,
     governance,
     canceller,
+    replaces,
     scoreCondition: scoreCondition || canceller !== undefined,
     parameters: { ...parameters, guardian: Object.fromEntries(guardian) },
     brake,

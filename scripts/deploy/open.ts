@@ -12,7 +12,12 @@ import { Plan, addressOf } from "./plan.ts";
 import type { RenewedContract } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
 import { openProtocol } from "./protocols.ts";
-import { readRecord } from "./record.ts";
+import { listCancellers, readRecord } from "./record.ts";
+import { readStandingContracts } from "./replaced.ts";
+import type { Replacement } from "./replaced.ts";
+import type { Replacing } from "./replacement-steps.ts";
+import { identifyReplaced, listReplacements, listSuccessors } from "./replacements.ts";
+import type { PlannedDeployment } from "./replacements.ts";
 
 /** A reviewed file beside the chain that it is for. */
 export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
@@ -51,17 +56,27 @@ export const openDeployment = async (
   const protocol = await openProtocol(reader, reviewed, deployer, chain.rpc);
   const governed = reviewed.governance && (await openGovernance(reader, reviewed.governance, reviewed));
   const planGovernor = governed?.planGovernor;
-  const standing = await Promise.all(
-    Object.entries(record?.contracts ?? {}).map(async ([id, contract]) =>
-      (await chain.provider.getCode(contract.address)) === "0x" ? [] : [[id, contract] as const],
-    ),
-  );
-  const known = Object.fromEntries(standing.flat());
+  const standing = await readStandingContracts(reader, record);
+  const { known } = standing;
   const timelock = known["TimelockController"]?.address;
   /** Whether the timelock is closed: from then on the contracts stay, and only the DAO changes them. */
   const isLive =
     timelock !== undefined && (await reader.at("TimelockController", timelock).getMinDelay()) > 0n;
-  const gate = await openCanceller({ chain, reader, reviewed, record, known, isLive, isChecking });
+  const named = identifyReplaced(
+    reviewed.replaces,
+    isLive ? standing : { known: {}, former: [] },
+    reviewed.canceller !== undefined || listCancellers(record).length > 0,
+  );
+  const gate = await openCanceller({
+    replaces: named.cancellers,
+    chain,
+    reader,
+    reviewed,
+    record,
+    known,
+    isLive,
+    isChecking,
+  });
   const input = {
     protocol,
     parameters,
@@ -74,9 +89,9 @@ export const openDeployment = async (
     scoreCondition: reviewed.scoreCondition,
     deploymentId: name,
   };
-  const pinned = standing
-    .flat()
-    .map(([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const);
+  const pinned = Object.entries(known).map(
+    ([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const,
+  );
   const revised = await protocol.revise?.(known);
   const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
     const plan = new Plan(chain.provider, `${name} ${protocol.address}`, {
@@ -90,6 +105,14 @@ export const openDeployment = async (
   const first = await planWith({});
   const outdated = await outdatedFeeds(first.plan, first.breakwater);
   const { plan, breakwater } = Object.keys(outdated).length === 0 ? first : await planWith(outdated);
+
+  const replacements = isLive ? await listReplacements({ plan, breakwater }, named.ids, known) : [];
+  const replacing = await planSuccessors(replacements, planWith);
+  const revocations = standing.former
+    .filter(({ id }) => id.endsWith("Adapter"))
+    .flatMap(({ address }) => protocol.listRevocations?.(address) ?? []);
+  plan.steps.push(...revocations);
+
   const { notices } = reviewed;
   const listGateNotices = async (): Promise<readonly string[]> => (await gate?.listNotices()) ?? [];
   return {
@@ -102,6 +125,9 @@ export const openDeployment = async (
     plan,
     breakwater,
     isLive,
+    /** Null unless a replacement is open. `plan` and `breakwater` have the contracts that act until it is executed. */
+    replacing,
+    revocations,
     notices,
     /** What weakens the gate on the DAO's own governor. */
     listGateNotices,
@@ -116,6 +142,17 @@ export const openDeployment = async (
     ],
   };
 };
+
+async function planSuccessors(
+  replacements: readonly Replacement[],
+  planWith: (renewed: Readonly<Record<string, RenewedContract>>) => Promise<PlannedDeployment>,
+): Promise<Replacing | null> {
+  if (replacements.length === 0) return null;
+
+  const planned = await planWith(listSuccessors(replacements));
+  planned.plan.create("Successions");
+  return { ...planned, replacements };
+}
 
 /** A governor's proposals are executed by the timelock, which has no rights on a market that others own. */
 async function adviseOnVotes(

@@ -11,6 +11,7 @@ import { findSeat } from "./guardian-seat.ts";
 import { orNull } from "./listings.ts";
 import { isCancellerOf } from "./own-code.ts";
 import type { Plan } from "./plan.ts";
+import { adviseReplacing } from "./replaces-parameter.ts";
 
 export interface FoundCanceller {
   readonly address: string;
@@ -114,8 +115,8 @@ export function describeSecondGate(
   const foreign = others.find((one) => one.gatesVotes && one.oracle !== oracle);
   if (foreign !== undefined) {
     return (
-      `The canceller ${foreign.address} gates this governor already, with the scores of another deployment. To replace it, add ` +
-      `"replaces": "${foreign.address}" to "canceller" in the file that deployed it. For a new deployment, have the DAO end that gate ` +
+      `The canceller ${foreign.address} gates this governor already, with the scores of another deployment. To replace it, ` +
+      `${adviseReplacing(foreign.address)} in the file that deployed it. For a new deployment, have the DAO end that gate ` +
       "first, and wait until its last gated vote is over."
     );
   }
@@ -128,6 +129,6 @@ export function describeSecondGate(
   const wayOut =
     staying.length > 1
       ? "Have the DAO call its retire() first"
-      : `To replace it, add "replaces": "${unnamed.address}" to "canceller"`;
+      : `To replace it, ${adviseReplacing(unnamed.address)}`;
   return `The canceller ${unnamed.address} gates this governor already. ${wayOut}.`;
 }

@@ -89,18 +89,26 @@ export interface PlannedContract {
   readonly code: string;
 }
 
+/** A subclass that is created in a contract's place. Its constructor takes one more argument. */
+export interface Variant {
+  readonly name: string;
+  readonly lastArgument: unknown;
+}
+
 /** A contract of an earlier run. */
 export interface KnownContract {
   readonly address: string;
   readonly constructorArguments: string;
   /** It stays, whatever arguments the plan gives it now. */
   readonly isPinned?: boolean;
+  readonly variant?: Variant | undefined;
 }
 
 /** A contract whose place is taken by an outdated one of the same code. */
 export interface RenewedContract {
   /** Makes its address another. */
   readonly salt: string;
+  readonly variant?: Variant | undefined;
 }
 
 /** Sends a transaction and resolves once it is mined; rejects with the reason where the chain refuses it. */
@@ -167,9 +175,11 @@ export class Plan {
     args: readonly unknown[] = [],
     id: string = name,
   ): ContractOf<Name> {
-    const artifact = readArtifact(name);
-    const code = creationCode(artifact, withAddresses(args), this.#addresses);
     const known = this.#known[id];
+    const variant = known?.variant;
+    const artifact = readArtifact(variant?.name ?? name);
+    const allArguments = variant === undefined ? args : [...args, variant.lastArgument];
+    const code = creationCode(artifact, withAddresses(allArguments), this.#addresses);
     const salt = known !== undefined && "salt" in known ? known.salt : this.#salt;
     const isKnown =
       known !== undefined &&

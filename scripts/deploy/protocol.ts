@@ -2,7 +2,7 @@ import type { BaseContract } from "ethers";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import type { Adapters, LendingMarket } from "./core.ts";
 import type { CollateralMarket } from "./markets.ts";
-import type { KnownContract, RenewedContract } from "./plan.ts";
+import type { KnownContract, RenewedContract, Step } from "./plan.ts";
 
 /** A contract's events of a signature, since the deployment. */
 export type EventsOf = (address: string, event: string) => Promise<readonly RawLog[]>;
@@ -32,6 +32,8 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   checkMarkets(markets: readonly CollateralMarket[]): Promise<void>;
   /** How the adapters' roles differ from those that the policies use. */
   checkRoles(deployed: Deployed<A>, eventsOf: EventsOf): Promise<readonly string[]>;
+  /** The admin's calls that take every role from a replaced adapter. A role that has one holder needs none. */
+  readonly listRevocations?: (adapter: string) => readonly Step[];
   /** Whether an account may change ratios and caps, where `propose` knows the protocol. */
   readonly canChangeTerms?: (account: string) => Promise<boolean>;
   /** What the reviewers should know, a sentence each. None stops a deployment. */

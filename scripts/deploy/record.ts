@@ -12,6 +12,16 @@ import type { Plan, PlannedContract } from "./plan.ts";
 
 const contractSchema = z.object({ address: z.string(), constructorArguments: z.string() });
 
+const replacementSchema = z.object({
+  /** Who lets the successors take over. */
+  installer: z.string(),
+  /** The predecessors' addresses and their successors, by their names in the plan. */
+  replaced: z.record(z.string(), z.string()),
+  contracts: z.record(z.string(), contractSchema),
+});
+
+export type RecordedReplacement = z.infer<typeof replacementSchema>;
+
 const schema = z.object({
   chainId: z.number(),
   deployer: z.string(),
@@ -21,6 +31,8 @@ const schema = z.object({
   contracts: z.record(z.string(), contractSchema),
   /** Once there has been more than one: every canceller that this deployment has created, the oldest first. */
   cancellers: z.array(contractSchema).optional(),
+  /** Every replacement that was proposed, the oldest first. */
+  replacements: z.array(replacementSchema).optional(),
   proposals: z
     .object({
       governors: z.array(
@@ -93,17 +105,14 @@ export const writeRecord = (
 ): void => {
   const before = keeps ? (readJsonFile(fileIn(folder)).json as DeploymentRecord) : undefined;
   const earlierCancellers = [...listCancellers(before)];
-  const libraries = contracts.filter(({ artifact }) => artifact.contractName.startsWith("Steward"));
+  const { replacements } = before ?? {};
   const entries = contracts.map((contract) => {
-    const { id, artifact, address, code } = contract;
-    const written = [before?.contracts[id], ...earlierCancellers].find((one) => one?.address === address);
-    if (written !== undefined) return [id, written] as const;
-    const { solcLongVersion } = readBuildInfo(artifact);
-    const input = `verification/${artifact.contractName}.json`;
-    writeJson(join(folder, input), verificationInput(artifact, libraries));
-    const constructorArguments = code.slice(artifact.bytecode.length);
-    const name = `${artifact.inputSourceName}:${artifact.contractName}`;
-    return [id, { address, name, compiler: `v${solcLongVersion}`, constructorArguments, input }] as const;
+    const { id, artifact, address } = contract;
+    const successors = replacements?.map((replacement) => replacement.contracts[id]) ?? [];
+    const written = [before?.contracts[id], ...earlierCancellers, ...successors].find(
+      (one) => one?.address === address,
+    );
+    return [id, written ?? recordContract(folder, contract, contracts, artifact.contractName)] as const;
   });
   const scored = markets.map(({ symbol, marketId, asset, feed }) => [
     symbol,
@@ -121,10 +130,60 @@ export const writeRecord = (
     ...(Object.fromEntries(sections) as object),
     contracts: recorded,
     ...(cancellers.length > 1 && { cancellers }),
+    replacements,
   });
   const addresses = contracts.map(({ id, address }) => [`Breakwater#${id}`, address]);
   writeJson(join(folder, "deployed_addresses.json"), Object.fromEntries(addresses) as object);
 };
+
+/** Writes what an explorer needs of a contract to `verification/NAME.json`, and returns the contract's entry in the record. */
+function recordContract(
+  folder: string,
+  { artifact, address, code }: PlannedContract,
+  contracts: readonly PlannedContract[],
+  fileName: string,
+) {
+  const libraries = contracts.filter((one) => one.artifact.contractName.startsWith("Steward"));
+  const input = `verification/${fileName}.json`;
+  writeJson(join(folder, input), verificationInput(artifact, libraries));
+
+  return {
+    address,
+    name: `${artifact.inputSourceName}:${artifact.contractName}`,
+    compiler: `v${readBuildInfo(artifact).solcLongVersion}`,
+    constructorArguments: code.slice(artifact.bytecode.length),
+    input,
+  };
+}
+
+/** Adds the replacements that the record lacks, and returns whether there were any. `contracts` goes on naming what is live. */
+export function recordReplacements(
+  folder: string,
+  {
+    plan,
+    replacements,
+  }: { readonly plan: Plan; readonly replacements: readonly Omit<RecordedReplacement, "contracts">[] },
+): boolean {
+  const record = readJsonFile(fileIn(folder)).json as DeploymentRecord;
+  const earlier = record.replacements ?? [];
+
+  const added = replacements.flatMap((replacement) => {
+    const successors = plan.contracts.filter(({ id }) => id in replacement.replaced || id === "Successions");
+    const isSame = ({ contracts }: RecordedReplacement): boolean =>
+      Object.keys(contracts).length === successors.length &&
+      successors.every(({ id, address }) => contracts[id]?.address === address);
+    if (earlier.some(isSame)) return [];
+
+    const entries = successors.map(
+      (one) => [one.id, recordContract(folder, one, plan.contracts, `${one.id}-${one.address}`)] as const,
+    );
+    return { ...replacement, contracts: Object.fromEntries(entries) };
+  });
+  if (added.length === 0) return false;
+
+  writeJson(fileIn(folder), { ...record, replacements: [...earlier, ...added] });
+  return true;
+}
 
 /** Whole or not at all: a deployment that breaks off here finds its record again. */
 export const writeJson = (file: string, json: object): void => {

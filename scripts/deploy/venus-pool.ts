@@ -12,6 +12,7 @@ import type { Plan } from "./plan.ts";
 
 export const ACCESS_CONTROL = new Abi([
   "function giveCallPermission(address target, string signature, address account)",
+  "function revokeCallPermission(address target, string signature, address account)",
   "function hasRole(bytes32 role, address account) view returns (bool)",
 ]);
 

@@ -7,7 +7,7 @@ import { DeployError } from "./chain.ts";
 import { checkMarkets, describeUncapped } from "./compound-v2-checks.ts";
 import { chooseCappedMarket, listMarketsOf, NATIVE } from "./compound-v2-pool.ts";
 import type { Adapters, CoreContracts } from "./core.ts";
-import { grantOf } from "./listings.ts";
+import { grantOf, planRevocation } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { guardiansIn, ParametersError } from "./parameters.ts";
@@ -74,6 +74,7 @@ export async function onVenus(
       for (const market of markets) await checkRatios(pool, market);
     },
     checkRoles: (deployed) => checkPermissions(pool, deployed),
+    listRevocations: (adapter) => listRevocations(pool, adapter),
     advice: async () => [...listAdvice(pool), ...(await describeUncapped(pool))],
     listNotices: () => describeUncapped(pool),
   };
@@ -178,6 +179,20 @@ function listGrants(pool: VenusPool, adapter: Adapter, contract: BaseContract): 
 
       return grantOf([`Let the ${name} call ${signature}`, use], pool.admin, call, isDone, PERMISSION_GAS);
     });
+}
+
+function listRevocations(pool: VenusPool, adapter: string): readonly Step[] {
+  return POWERS.flatMap((power) => listPermissions(pool, power)).map((permission) => {
+    const { manager, target, signature } = permission;
+    const call = ACCESS_CONTROL.at(manager).revokeCallPermission(target, signature, adapter);
+    const holds = (): Promise<boolean> => hasPermission(pool.reader, permission, adapter);
+
+    return planRevocation(
+      { role: `the permission for ${signature}`, adapter, admin: pool.admin },
+      call,
+      holds,
+    );
+  });
 }
 
 async function checkPermissions(pool: VenusPool, deployed: Deployed<Adapters>): Promise<readonly string[]> {

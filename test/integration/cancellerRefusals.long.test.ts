@@ -203,7 +203,7 @@ describe("the section canceller of the parameters", function () {
   });
 
   it("refuses to replace what is no canceller of this governor", async () => {
-    expect(await findRefusal({ replaces: world.dao.timelock.target })).to.contain(
+    expect(await findRefusal({ replaces: [world.dao.timelock.target] })).to.contain(
       "is no canceller of the governor",
     );
   });

@@ -69,9 +69,9 @@ async function aChangingGate(kind: DaoKind, seed: number) {
   }
 
   async function replace(replaces = choose([undefined, ...created]), quorumBps?: number): Promise<void> {
-    gate.edit(({ canceller }) => {
-      Object.assign(canceller, { replaces });
-      if (quorumBps !== undefined) canceller.limits["quorumBps"] = quorumBps;
+    gate.edit((file) => {
+      file.replaces = replaces === undefined ? [] : [replaces];
+      if (quorumBps !== undefined) file.canceller.limits["quorumBps"] = quorumBps;
     });
 
     await deploy(replaces);

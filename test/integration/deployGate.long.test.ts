@@ -135,9 +135,9 @@ describe("A gate without a lending pool", function () {
 
   it("replaces its canceller, and keeps its committee", async () => {
     const [replaced, committee] = ["RiskCanceller", "Committee"].map(gate.addressOf);
-    gate.edit(({ canceller }) => {
-      canceller.replaces = replaced!;
-      canceller.limits["quorumBps"] = 250_00;
+    gate.edit((file) => {
+      file.replaces = [replaced!];
+      file.canceller.limits["quorumBps"] = 250_00;
     });
 
     expect(await gate.deploy("deployer")).to.contain("1 of 5 transactions are open");

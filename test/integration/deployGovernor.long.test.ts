@@ -101,6 +101,21 @@ describe("npx breakwater deploy with a governor", function () {
     expect(await example.check()).to.match(GREEN);
   });
 
+  it("appoints and exempts new hooks in one vote, before the vault's owner lets them take over", async () => {
+    const { example } = dao;
+    const guardian = example.addressOf("PauseGuardian");
+    example.edit((file) => (file["replaces"] = [guardian]));
+
+    expect(await example.deploy("deployer")).to.contain("Exempt the successors from the gate");
+    await voteThrough(example);
+    await example.deploy("deployer");
+    await example.sign();
+
+    expect(await example.check())
+      .to.match(GREEN)
+      .and.not.contain(`PauseGuardian at ${guardian}`);
+  });
+
   it("adds it to a deployment that is live, in the place of its proposer", async () => {
     const { example, governance } = await aDao();
     try {

@@ -12,6 +12,7 @@ import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
 import { listGateCalls } from "../fixtures/deployCanceller.ts";
 import { DAY } from "../fixtures/deployGovernance.ts";
 import { CANCELLER_ROLE, PROPOSER_ROLE } from "../fixtures/deployGovernorOfKind.ts";
+import { aReplacing } from "../fixtures/replacing.ts";
 
 const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
 
@@ -64,7 +65,7 @@ describe("deploy and check on a gate that is on", function () {
   it("keep a pool's canceller of release 0.7.0 in mind until the DAO has passed its replacement", async () => {
     const { world, old, removeSection } = await aGatedPool(AS_RELEASED);
     const address = await old.getAddress();
-    world.setSection({ replaces: address });
+    world.setSection({ replaces: [address] });
     await world.deploy("deployer");
 
     removeSection();
@@ -75,12 +76,25 @@ describe("deploy and check on a gate that is on", function () {
       .to.match(GREEN)
       .and.contain("The DAO's canceller is of release 0.7.0");
 
-    world.setSection({ replaces: address });
+    world.setSection({ replaces: [address] });
     await world.deploy("deployer");
     await world.voteThrough();
     expect(await world.check())
       .to.match(GREEN)
       .and.contain("of release 0.7.0 keeps its role");
+  });
+
+  it("move the exemption of a hook that is replaced to its successor", async () => {
+    const { connection, world, old } = await aGatedPool();
+    const { propose, executeProposal } = aReplacing(connection, world);
+    const guardian = world.addressOf("PauseGuardian");
+
+    await propose("PauseGuardian");
+    await executeProposal();
+    await world.voteThrough();
+
+    expect(await world.check()).to.match(GREEN);
+    expect(await old.isExemptTarget(guardian)).to.equal(false);
   });
 
   it("let a pool's DAO move its gate to another governor, by the steps that they name", async () => {

@@ -15,7 +15,7 @@ import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
 const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
 
-describe("npx breakwater deploy with canceller.replaces", function () {
+describe("npx breakwater deploy with a canceller in replaces", function () {
   this.timeout(600_000);
   let gate: GateFolder;
 
@@ -45,7 +45,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     await dao.untilDecided(drain);
 
     const replace = (): void => {
-      gate.edit((file) => Object.assign(file.canceller, { replaces: old.target }));
+      gate.edit((file) => Object.assign(file, { replaces: [old.target] }));
     };
     return { connection, dao, old, drain, enact, readCanceller, replace };
   }
@@ -55,7 +55,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
       const { old, drain, enact, readCanceller, replace } = await setUp({ version, clock: "blocks" });
       gate.edit((file) => (file.canceller.limits["quorumBps"] = 400_00));
       expect(await readRefusal(gate.deploy("deployer"))).to.contain(
-        `add "replaces": "${await old.getAddress()}"`,
+        `add "${await old.getAddress()}" to the list "replaces"`,
       );
 
       replace();
@@ -76,7 +76,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     /** Runs `deploy` on this file. Afterwards the nodes must know of every canceller that is active. */
     async function deployWith(quorumBps: number, replaces?: unknown): Promise<string> {
       gate.edit((file) => {
-        Object.assign(file.canceller, { replaces });
+        Object.assign(file, { replaces: replaces === undefined ? [] : [replaces] });
         file.canceller.limits["quorumBps"] = quorumBps;
       });
       const said = await gate.deploy("deployer");
@@ -99,7 +99,9 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     await deployWith(350_00, old.target);
     const second = { address: gate.addressOf("RiskCanceller"), ...gate.readProposal() };
     expect(created.size).to.equal(3);
-    expect(await readRefusal(deployWith(350_00))).to.contain(`add "replaces": "${await old.getAddress()}"`);
+    expect(await readRefusal(deployWith(350_00))).to.contain(
+      `add "${await old.getAddress()}" to the list "replaces"`,
+    );
     expect(await deployWith(oldLimit)).to.contain("Nothing is left");
     expect(gate.addressOf("RiskCanceller")).to.equal(old.target);
 
@@ -112,7 +114,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     expect(gate.addressOf("RiskCanceller")).to.equal(first.address);
 
     await dao.enact(second.actions.slice(0, -1), second.description);
-    expect(await readRefusal(deployWith(350_00))).to.contain(`set "replaces": "${first.address}"`);
+    expect(await readRefusal(deployWith(350_00))).to.contain(`add "${first.address}" to the list "replaces"`);
   });
 
   it("is reviewed as no end of the gate, and a weakening of the waiting successor is Strict", async () => {
@@ -180,7 +182,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     const next = await readCanceller();
     const [activation] = (await listGateCalls(dao, old)).install;
     await dao.enact([activation!, ...(await listGateCalls(dao, next)).retire], "Back to the first");
-    gate.edit((file) => Object.assign(file.canceller, { replaces: next.target }));
+    gate.edit((file) => Object.assign(file, { replaces: [next.target] }));
 
     expect(await readRefusal(gate.deploy("deployer"))).to.contain(
       `${await old.getAddress()} gates this governor already`,
@@ -192,7 +194,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     const deploySecond = (): Promise<string> =>
       gate.run("deploy", "--parameters", "second.json", "--key", "file://deployer.key", "--send");
     const file = gate.read(FILE) as GateFile;
-    gate.write("second.json", { ...file, canceller: { ...file.canceller, replaces: old.target } });
+    gate.write("second.json", { ...file, replaces: [old.target] });
 
     const refusal = `${await old.getAddress()} gates this governor already, with the scores of another deployment`;
     expect(await readRefusal(gate.run("draft", "--governor", await dao.governor.getAddress()))).to.contain(
@@ -256,7 +258,7 @@ describe("npx breakwater deploy with canceller.replaces", function () {
     await enact();
 
     const second = gate.addressOf("RiskCanceller");
-    gate.edit((file) => Object.assign(file.canceller, { replaces: second }));
+    gate.edit((file) => Object.assign(file, { replaces: [second] }));
     await gate.deploy("deployer");
     await enact();
     const { proposals } = (await gate.writeConfig(0)) as {

@@ -113,7 +113,7 @@ describe("check --watch on a gate", function () {
     await gate.deploy("deployer");
     expect(gate.readProposal().titles).to.deep.equal([`End the exemption of ${dao.stranger.address}`]);
 
-    gate.edit((file) => (file.canceller.replaces = target));
+    gate.edit((file) => (file.replaces = [target]));
     await gate.deploy("deployer");
     expect(await readRefusal(gate.check())).to.contain(`${target}, which gates now, ${sentence}`);
   });
@@ -121,7 +121,7 @@ describe("check --watch on a gate", function () {
   it("fails if the successor exempts its predecessor, whose role the normal quorum could then revoke", async () => {
     const { dao, canceller, pass } = await setUp({ version: "5", clock: "seconds" });
     const old = await canceller.getAddress();
-    gate.edit((file) => (file.canceller.replaces = old));
+    gate.edit((file) => (file.replaces = [old]));
     await gate.deploy("deployer");
     await dao.enact(gate.readProposal().actions);
 
@@ -134,7 +134,7 @@ describe("check --watch on a gate", function () {
 
   it("says what gates the governor while the file names a successor that is not deployed", async () => {
     const { dao, canceller } = await setUp({ version: "venus", clock: "blocks" });
-    gate.edit((file) => Object.assign(file.canceller, { replaces: canceller.target }));
+    gate.edit((file) => Object.assign(file, { replaces: [canceller.target] }));
     expect(await readRefusal(gate.check())).to.contain("the new canceller is off, since it is not deployed");
 
     await dao.enact((await listGateCalls(dao, canceller)).remove);

@@ -19,6 +19,10 @@ const NOT_DEPLOYED: Readonly<Record<string, RegExp>> = {
   "scripts/demo/crisis.ts": new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS}|SkillLedger)$`),
 };
 
+/** Few runs of a command replace a contract, so scripts/deploy/replaced.ts has the successors compiled when one does. */
+const isCompiledLater = (entry: string, name: string): boolean =>
+  /^Success(?:or|ions)/.test(name) && /^scripts\/(?!tools\/|deploy\/replaced\.ts)/.test(entry);
+
 /** The file and everything that it imports from this repository, types included. */
 function withImports(entry: string, found = new Set<string>()): ReadonlySet<string> {
   if (found.has(entry)) return found;
@@ -38,7 +42,8 @@ export async function contractsNamedBy(entry: string): Promise<readonly string[]
   const names = new Set(
     files.flatMap((file) => [...readFileSync(file, "utf8").matchAll(NAME)].map(([, n]) => n)),
   );
-  const isDeployed = (name: string): boolean => names.has(name) && NOT_DEPLOYED[entry]?.test(name) !== true;
+  const isDeployed = (name: string): boolean =>
+    names.has(name) && NOT_DEPLOYED[entry]?.test(name) !== true && !isCompiledLater(entry, name);
 
   return (await everyContract()).filter((file) => files.includes(file) || isDeployed(basename(file, ".sol")));
 }

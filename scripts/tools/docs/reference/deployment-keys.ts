@@ -24,6 +24,8 @@ const PROTOCOL: Keys = {
   "metaMorpho.markets": "The id of each collateral's Blue market, by symbol.",
   "morphoVaultV2.vault": "For a Morpho Vault V2, the address of the vault.",
   ownProtocol: "For any other protocol. [`deployOnMarket`](../your-own-market.md#5-deploy) writes this key.",
+  replaces:
+    "The addresses of the live contracts that `deploy` [replaces](../../deployments/README.md#replace-a-contract).",
   notes: "Free text for reviewers, which no command reads.",
 };
 
@@ -232,6 +234,8 @@ export const GATE_SECTION: Section = {
       fallback: "two rounds, without the section `oracle`",
     },
     brake: "The emergency multisig, which may suspend members and stop the scores at once.",
+    replaces:
+      "A list with the address of the canceller that [a new one replaces](canceller.md#replace-a-canceller).",
     notes: "Free text for reviewers, which no command reads.",
   },
 };

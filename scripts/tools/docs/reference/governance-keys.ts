@@ -73,8 +73,6 @@ const CANCELLER: Keys = {
     "The address of the DAO's governor, [of a kind that fits](../governance.md#which-governors-fit).",
   "canceller.treasuryFeed":
     "The address of an AggregatorV3 feed of the treasury's value. Nothing reads it, so leave it out.",
-  "canceller.replaces":
-    "The address of the canceller that gates the governor so far, and that [the new one replaces](canceller.md#replace-a-canceller).",
   "canceller.fromBlock": {
     meaning:
       "The block from which the nodes read the governor's events. Set it if the RPC endpoint has no old state.",

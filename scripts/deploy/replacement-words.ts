@@ -1,0 +1,38 @@
+// What voters and deployers read of a replacement.
+import type { Plan } from "./plan.ts";
+import type { Replacement } from "./replaced.ts";
+import { findAddress } from "./replacement-steps.ts";
+
+const HOOKS = {
+  name: "hooks",
+  effect:
+    "Breakwater's timelock appoints the new hooks. The old ones guard the pool until its admin moves the roles. Policies, " +
+    "restrictions and spent budgets carry over as they are at that moment. Nodes of release 0.8.0 or later follow by " +
+    "themselves, so all members must upgrade first. Emergency multisigs must use the new addresses afterwards.",
+};
+
+const LEDGERS = {
+  name: "ledgers",
+  effect:
+    "The members keep their weights. Their losses, and the records of models on trial, are counted anew. Nodes of release " +
+    "0.8.0 or later follow by themselves, so all members must upgrade first.",
+};
+
+const DELEVERAGER = {
+  name: "deleverager",
+  effect:
+    "The old deleverager stops repaying, so a loan is unprotected until its borrower opts in to the new one. Policies and " +
+    "disabled assets carry over. Each keeper's operator must enter the new address.",
+};
+
+/** `description` is Markdown whose first line is the title. */
+export function describeReplacement(plan: Plan, { replaced }: Replacement) {
+  const { name, effect } =
+    "Deleverager" in replaced ? DELEVERAGER : "SkillLedger" in replaced ? LEDGERS : HOOKS;
+  const title = `Replace Breakwater's ${name}`;
+  const lines = Object.entries(replaced).map(
+    ([id, address]) => `- ${id}: ${findAddress(plan, id)} replaces ${address}.`,
+  );
+
+  return { name, title, description: [title, lines.join("\n"), effect].join("\n\n") };
+}
