@@ -14,6 +14,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   governance: ["types", "interfaces", "libraries"],
   liquidity: ["types", "interfaces", "libraries"],
   simulation: ["types", "interfaces", "libraries"],
+  successors: ["types", "interfaces", "libraries", "adapters", ""],
   testing: ["types", "interfaces"],
   "": ["types", "interfaces", "libraries"],
 };

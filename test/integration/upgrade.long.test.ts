@@ -39,7 +39,7 @@ function checkOutRelease(): string {
   execFileSync("tar", ["-xf", archive, "-C", root]);
 
   compileFor("scripts/deploy/market-main.ts", "scripts/deploy/main.ts");
-  rmSync(join(root, "scripts/setup/compile.mjs"));
+  rmSync(join(root, "scripts", "setup", "compile.mjs"));
   for (const shared of ["node_modules", "artifacts"]) symlinkSync(resolve(shared), join(root, shared));
 
   return root;
