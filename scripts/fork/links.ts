@@ -3,49 +3,51 @@
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
 import { seriesBehind } from "../assess/chain/history.ts";
 import type { Leg } from "../assess/chain/oracles.ts";
+import { familyOf } from "../assess/symbols.ts";
 import type { Asset, Feed } from "./market.ts";
 
+/** Wrapped ether is ether, but staked ether and each dollar coin have prices of their own. */
+function nameCoin(symbol: string): string {
+  const { follows, pricedBy } = familyOf(symbol) ?? {};
+
+  return follows && follows !== DOLLAR && pricedBy === undefined ? follows : symbol.toUpperCase();
+}
+
 /**
- * The same feeds, in which each rate knows the dollar feed of its quote.
+ * The same feeds, each with the names of its coin, and each rate with the dollar feed of its quote.
  * @param legs Where several dollar feeds fit a quote, the first one is taken.
  */
 export function addQuotes(feeds: readonly Feed[], legs: readonly Leg[]): readonly Feed[] {
   const inDollars = legs.filter(({ quote }) => quote === "USD");
+  const named = feeds.map((feed) => ({
+    ...feed,
+    coins: legs.filter((leg) => leg.feed === feed.address).map(({ base }) => nameCoin(base)),
+  }));
 
-  return feeds.map((feed) => {
+  return named.map((feed) => {
     const quote = legs.find((leg) => leg.feed === feed.address)?.quote ?? "USD";
     if (inDollars.some((leg) => leg.feed === feed.address)) return feed;
 
     const series = seriesBehind(quote);
     const quoteLeg =
-      inDollars.find(({ base }) => base.toUpperCase() === quote) ??
+      inDollars.find(({ base }) => nameCoin(base) === nameCoin(quote)) ??
       inDollars.find(({ base }) => series !== DOLLAR && seriesBehind(base) === series);
-    const quotedIn = feeds.find(({ address }) => address === quoteLeg?.feed);
+    const quotedIn = named.find(({ address }) => address === quoteLeg?.feed);
 
     return quotedIn === undefined ? feed : { ...feed, quotedIn };
   });
 }
 
-/** The feed that reports the asset's own coin: the scored one, or else its rate, or else its only dollar feed. */
-export function chooseLever(drivers: readonly Feed[], scored: Feed | null): Feed | null {
-  if (scored !== null && drivers.includes(scored)) return scored;
+const isSameCoin = (one: Feed, other: Feed | null | undefined): boolean =>
+  one === other || (one.coins?.some((coin) => other?.coins?.includes(coin)) ?? false);
 
-  return drivers.find(({ quotedIn }) => quotedIn !== undefined) ?? drivers[0] ?? null;
-}
+/** Of WBTC/BTC times BTC/ETH it is the first: the feed in whose coin no other one is quoted. */
+const findOwnFeed = (drivers: readonly Feed[]): Feed | undefined =>
+  drivers.find((feed) => !drivers.some((other) => other !== feed && isSameCoin(feed, other.quotedIn)));
 
-/** The feeds that report one coin. A rate's quote is the coin of the dollar feed by which the pool multiplies it. */
-function listSameCoin({
-  scored,
-  lever,
-  references,
-  drivers,
-}: Asset): readonly (readonly (Feed | null | undefined)[])[] {
-  const rates = drivers.filter(({ quotedIn }) => quotedIn !== undefined);
-  const inDollars = drivers.filter(({ quotedIn }) => quotedIn === undefined);
-  const isProduct = rates.length === 1 && inDollars.length === 1;
-
-  return [[scored, lever, ...references], isProduct ? [rates[0]?.quotedIn, ...inDollars] : []];
-}
+/** The pool's feed of the coin that the models read, or else that of the asset's own coin. */
+export const chooseLever = (drivers: readonly Feed[], scored: Feed | null): Feed | null =>
+  drivers.find((feed) => isSameCoin(feed, scored)) ?? findOwnFeed(drivers) ?? drivers[0] ?? null;
 
 /** Returns what finds the leader of a feed's coin: the feed that keeps its price, and by whose history it moves. */
 export function linkFeeds(
@@ -59,7 +61,15 @@ export function linkFeeds(
     return next === undefined ? feed : findLeader(next);
   };
 
-  for (const same of assets.flatMap(listSameCoin)) {
+  const byName = feeds.map((feed) => feeds.filter((other) => isSameCoin(feed, other)));
+  const byAsset = assets.map(({ scored, lever, drivers, references }) => [
+    scored,
+    lever,
+    findOwnFeed(drivers),
+    ...references,
+  ]);
+
+  for (const same of [...byAsset, ...byName]) {
     const leaders = same.flatMap((feed) => (feed == null ? [] : findLeader(feed)));
     const leader =
       leaders.find((feed) => feed === ether) ??

@@ -16,6 +16,8 @@ export interface Feed {
   readonly start: number;
   /** Its real hourly answers before the fork, as far as they were read. */
   readonly closes: readonly (number | null)[];
+  /** What it prices, by its description and by its use as the models' bitcoin or ether. */
+  readonly coins?: readonly string[];
   /** Of a rate, such as stETH/ETH: the dollar feed of its quote. */
   readonly quotedIn?: Feed;
 }

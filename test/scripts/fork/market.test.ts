@@ -17,7 +17,7 @@ const FORK = {
 } as unknown as Fork;
 
 const STAKED = ["wstETH", "weETH"];
-const SYMBOLS = ["WETH", ...STAKED, "LINK"];
+const SYMBOLS = ["WETH", ...STAKED, "LINK", "WBTC"];
 
 /** Each asset is priced, scored and watched in any of the ways of real pools. Every second pool counts in ether. */
 function aMarket(seed: number) {
@@ -28,6 +28,9 @@ function aMarket(seed: number) {
   const names = [
     "ETH/USD",
     "ETH/USD/pool",
+    "BTC/USD",
+    "BTC/ETH",
+    "WBTC/BTC",
     ...SYMBOLS.flatMap((one) => [`${one}/USD`, `${one}/USD/second`, `${one}/ETH`]),
   ];
   const legs = names.map((name, place) => {
@@ -39,7 +42,11 @@ function aMarket(seed: number) {
     start: 1e18,
     closes: /(USD|pool)$/.test(names[place]!) ? [1] : [],
   }));
-  const feeds = addQuotes(plain, legs);
+  // The pool's oracle may name none of an asset's own dollar feeds.
+  const feeds = addQuotes(
+    plain,
+    legs.filter((_, place) => seed % 3 === 0 || !/^(w|LINK|WBTC).*USD/.test(names[place]!)),
+  );
   const feedOf = (name: string): Feed => feeds[names.indexOf(name)]!;
 
   const countsInEther = seed % 2 === 0;
@@ -49,11 +56,14 @@ function aMarket(seed: number) {
   const assets = SYMBOLS.slice(countsInEther ? 1 : 0).map((symbol): Asset => {
     const own = feedOf(`${symbol}/USD`);
     const rate = feedOf(`${symbol}/ETH`);
-    const inDollars =
-      symbol === "WETH" ? [poolsEther] : pick([[own], [rate, poolsEther], [poolsEther, rate]]);
-    const drivers = countsInEther ? [rate] : inDollars;
-    const scored =
-      symbol === "WETH" ? ether : pick(STAKED.includes(symbol) ? [own, ether, rate, null] : [own]);
+    const chains = symbol === "WBTC" ? [[feedOf("WBTC/BTC"), feedOf("BTC/ETH")]] : [];
+    const rates = pick([[rate], ...chains]);
+    const inDollars = symbol === "WETH" ? [poolsEther] : pick([[own], [...rates, poolsEther]]);
+    const ordered = countsInEther ? rates : inDollars;
+    const drivers = pick([ordered, ordered.toReversed()]);
+
+    const others = STAKED.includes(symbol) ? [ether, rate, null] : chains.map(() => feedOf("BTC/USD"));
+    const scored = symbol === "WETH" ? ether : pick([own, ...others]);
     const references = [feedOf(`${symbol}/USD/second`)];
 
     return { symbol, token: own.address, drivers, scored, references, lever: chooseLever(drivers, scored) };
@@ -86,7 +96,7 @@ describe("The prices of a fork", () => {
         market.move(market.listForms(moved), 0.8);
 
         for (const [place, asset] of market.assets.entries()) {
-          const follows = asset === moved || (moved.scored === market.ether && asset.symbol !== "LINK");
+          const follows = asset === moved || (moved.scored === market.ether && asset.symbol.endsWith("ETH"));
           const price = readPrices()[place]!;
 
           expectNearly(price / before[place]!, follows ? 0.8 : 1, 1e-9, `${asset.symbol}, seed ${seed}`);
