@@ -80,8 +80,11 @@ class FailoverRpc implements ChainReader {
     return this.#slots.filter(({ isWell }) => isWell).length;
   }
 
-  canSpare(endpoint: Endpoint): boolean {
-    return this.#slots.some((slot) => slot.endpoint === endpoint && slot.isSpare);
+  /** What all visitors see takes few requests, so it may use any endpoint whose blocks the node follows. */
+  canSpare(endpoint: Endpoint, isForLoan: boolean): boolean {
+    return this.#slots.some(
+      (slot) => slot.endpoint === endpoint && (isForLoan ? slot.isSpare : slot.givesHeads),
+    );
   }
 
   /**

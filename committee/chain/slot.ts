@@ -16,7 +16,7 @@ export interface SlotDeps {
 
 const FIRST_WAIT_MS = 1_000;
 const LONGEST_WAIT_MS = 60_000;
-/** For so long after an endpoint has limited requests, it serves only the node's own jobs. */
+/** For so long after an endpoint has limited requests, no visitor's loan is read from it. */
 const RESERVED_MS = 10_000;
 
 /** Why an endpoint is left alone. */
@@ -88,7 +88,7 @@ export class Slot {
     return this.#standing === "current" && this.#rests.quarantined.until <= this.#deps.clock.now();
   }
 
-  /** Whether the web app's visitors may use it. */
+  /** Whether the loans that the web app's visitors ask about may be read from it. */
   get isSpare(): boolean {
     const { until } = this.#rests.paused;
     const isReserved = until > 0 && this.#deps.clock.now() < until + RESERVED_MS;

@@ -57,7 +57,11 @@ export function openVisitorAccess(deps: AccessDeps, node: Follower): VisitorAcce
       send: (method, params, signal) =>
         answers.share(JSON.stringify([index, method, params]), async () => {
           await waitForTurn?.(signal);
-          return sendIfSpare(endpoint, deps, method, params, signal);
+          if (!deps.rpc.canSpare(endpoint, waitForTurn !== undefined))
+            throw new ChainError("NO_ENDPOINT", "This node has no endpoint to spare for visitors just now.");
+
+          deps.metrics.count("breakwater_endpoint_requests_total", { host: hostOf(endpoint.url), method });
+          return endpoint.send(method, params, signal);
         }),
     }));
 
@@ -78,18 +82,6 @@ export function openVisitorAccess(deps: AccessDeps, node: Follower): VisitorAcce
   };
 
   return { rpc: connect(), loanShare: { rpc: connect(limit.waitForTurn), isUsedUp: limit.isUsedUp } };
-}
-
-function sendIfSpare(
-  endpoint: Endpoint,
-  { rpc, metrics }: AccessDeps,
-  ...request: Parameters<Endpoint["send"]>
-): Promise<unknown> {
-  if (!rpc.canSpare(endpoint))
-    throw new ChainError("NO_ENDPOINT", "This node has no endpoint to spare for visitors just now.");
-
-  metrics.count("breakwater_endpoint_requests_total", { host: hostOf(endpoint.url), method: request[0] });
-  return endpoint.send(...request);
 }
 
 /** A head that no endpoint has confirmed lately must not pass for the newest one. */

@@ -54,6 +54,8 @@ function createStateReader(deps: GatePageDeps): () => Promise<PageState> {
       // A block that is old says so itself: better than none, where no endpoint answers.
       deps.log.warn({ event: "page.unread", reason: messageOf(error) }, "The page shows an older block.");
       if (last === null) throw error;
+
+      return { ...last, committee: { ...last.committee, checks: deps.checks() } };
     }
 
     return last;

@@ -126,7 +126,10 @@ function createStateReader(deps: PageDeps, readPast: PastReader): () => Promise<
     return reading.catch((error: unknown) => {
       deps.log.warn({ event: "page.unread", reason: messageOf(error) }, "The page shows an older block.");
       if (last === null) throw error;
-      return last.state;
+
+      // These need no request, so they are never old.
+      const committee = { ...last.state.committee, checks: deps.checks() };
+      return { ...last.state, committee, tripwires: deps.tripwires?.() };
     });
   };
 }

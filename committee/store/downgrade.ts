@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { statSync } from "node:fs";
 import { StoreError, openDatabase, toStoreError } from "./database.ts";
 
 /** What takes today's store back to each release. A new migration adds its reverse to every row. */
@@ -10,7 +10,7 @@ const WAYS_BACK = {
 /** Changes the store in place, so that the release opens it. The record of what was signed stays whole. Throws StoreError. */
 export function downgradeStore(file: string, release: keyof typeof WAYS_BACK): void {
   // A new, empty store would let the node sign its rounds again.
-  if (!existsSync(file))
+  if (!statSync(file, { throwIfNoEntry: false })?.size)
     throw new StoreError(
       "STORE_UNREADABLE",
       `There is no store ${file}: name the file of "store" in node.json.`,

@@ -27,6 +27,8 @@ const KEPT_MS = 15_000;
 /** An answer that trails by more than both is marked. The seconds are for chains with several blocks a second. */
 const MOST_BEHIND = { blocks: 2n, seconds: 4n };
 const LONGEST_MS = 45_000;
+/** More readings at once would split the loans' share of requests until none of them ends in time. */
+const MOST_PENDING = 4;
 
 /** All that "My loan" needs. None of it takes a seat on a committee. */
 export interface LoanRouteDeps extends VisitorAccess {
@@ -115,7 +117,8 @@ export function createLoanRoute<More extends object>(deps: LoanRouteDeps, knowle
     const last = readings.get(address);
     if (last !== undefined && (last.isPending || isCurrent(last, head, suspicions))) return last;
 
-    if (loanShare?.isUsedUp() === true) turns.hold(now);
+    const pending = [...readings.values()].filter(({ isPending }) => isPending).length;
+    if (loanShare !== undefined && (loanShare.isUsedUp() || pending >= MOST_PENDING)) turns.hold(now);
     if (!turns.take(address, now))
       return last ?? refuse("This node is asked about many loans, so this one waits for its turn.");
 

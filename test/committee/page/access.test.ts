@@ -72,14 +72,15 @@ describe("The visitors' access to the chain", () => {
     expect(clock.time).to.equal(1_000);
   });
 
-  it("leaves an endpoint to the jobs for a while after it has limited them", async () => {
-    const { provider, rpc, clock, ask } = await anAccess();
+  it("reads no loan for a while from an endpoint that has limited the jobs, but goes on reading what all see", async () => {
+    const { provider, rpc, clock, ask, loans } = await anAccess();
     provider.faults = () => (provider.count("eth_getBalance") === 1 ? LIMITED : null);
 
     expect(await ask(rpc)).to.equal("0x1");
-    expect(await ask()).to.include("no endpoint to spare");
+    expect(await ask(loans.rpc)).to.include("no endpoint to spare");
+    expect(await ask()).to.equal("0x1");
 
     clock.time += 10_000;
-    expect(await ask()).to.equal("0x1");
+    expect(await ask(loans.rpc)).to.equal("0x1");
   });
 });

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { network } from "hardhat";
+import { ChainError } from "../../../committee/chain/errors.ts";
 import type { RunningNode } from "../../../committee/node/node.ts";
 import type { PageState } from "../../../committee/page/types.ts";
 import {
@@ -22,6 +23,7 @@ describe("The requests of a member with visitors", function () {
   let others: RunningCommittee;
   let node: RunningNode;
   let requests = 0;
+  let isDown = false;
   let push = (): void => undefined;
 
   async function ask(path: string): Promise<PageState> {
@@ -53,7 +55,10 @@ describe("The requests of a member with visitors", function () {
     others = await startCommittee(chain, [1, 2, 3, 4]);
 
     const endpoint = {
-      ...hardhatEndpoint(chain.connection.provider, undefined, () => void (requests += 1)),
+      ...hardhatEndpoint(chain.connection.provider, undefined, () => {
+        requests += 1;
+        if (isDown) throw new ChainError("NO_ENDPOINT", "The endpoint is down.");
+      }),
       pushes: true,
       onHead: (listener: () => void) => void (push = listener),
     };
@@ -88,5 +93,14 @@ describe("The requests of a member with visitors", function () {
 
     for (const method of ["eth_chainId", "eth_getLogs"])
       expect(metrics).to.include(`breakwater_endpoint_requests_total{host="hardhat",method="${method}"`);
+  });
+
+  it("shows what the node knows now beside an older block, while the chain cannot be read", async () => {
+    isDown = true;
+    push();
+
+    await eventually("the page shows the failing check", async () =>
+      (await ask("state")).committee.checks.some(({ name, ok }) => name === "endpoints" && !ok),
+    );
   });
 });

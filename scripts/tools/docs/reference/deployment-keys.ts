@@ -194,7 +194,8 @@ export const DEPLOYMENT_SECTIONS: readonly Section[] = [
   },
   {
     heading: "Bonds and ledger",
-    introduction: "The section `ledger` cannot be changed after the deployment.",
+    introduction:
+      "To change the section `ledger` after the deployment, [replace the ledger](../../deployments/README.md#replace-a-contract).",
     keys: BONDS,
   },
 ];

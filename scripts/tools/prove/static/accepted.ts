@@ -126,10 +126,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Zero is what is meant: a market without a policy has no rules, and every element is set before it is read.",
     "box, none, fresh, window": "Starts as zeros on purpose and is filled field by field, or means none.",
   },
-  "uninitialized-state": {
-    "SkillLedger._walks":
-      "Written by `FeedWalk.advance` through the storage pointer that `settle` passes it, which the detector does not follow.",
-  },
   "weak-prng": {
     "SkillLedger.closeEpoch": "No chance is drawn: the remainder says how far the present round has come.",
   },
@@ -149,6 +145,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "SampledSkillLedger.seedFeed":
+      "It asks the oracle, which lists 64 markets at most, and usually stops at the first.",
     "SuccessorCaps._copyAdaptiveRoom, SuccessorCaps._takeOverMarket, SuccessorDeleverager._takeOverAsset, SuccessorGuardian._readFormerPolicy, SuccessorGuardian._readFormerState, SuccessorGuardian._takeOverMarket, SuccessorSteward._takeOverMarket, SuccessorVaultV2Adapter._copyLowering, SuccessorVaultV2Adapter.copyLowerings":
       "A takeover must copy every market or none (U2). If it fails, the predecessor goes on.",
     "CompoundV2PauseAdapter._isWoundDown, VenusCollateralAdapter.eModesOf, CompoundV2PauseAdapter.isFreezeUndone, VenusMarkets.constructor":
