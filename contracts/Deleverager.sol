@@ -85,7 +85,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
     mapping(address borrower => Terms) private _terms;
     mapping(address asset => Policy) internal _policies;
     mapping(address asset => bool) public override isDisabled;
-    Dust.Prices private _prices;
+    Dust.Prices internal _prices;
 
     /// @param admin The DAO's timelock: holds every role, and alone grants them.
     /// @param brake May disable besides the admin; zero for none.

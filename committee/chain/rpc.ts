@@ -83,7 +83,7 @@ class FailoverRpc implements ChainReader {
   /** What all visitors see takes few requests, so it may use any endpoint whose blocks the node follows. */
   canSpare(endpoint: Endpoint, isForLoan: boolean): boolean {
     return this.#slots.some(
-      (slot) => slot.endpoint === endpoint && (isForLoan ? slot.isSpare : slot.givesHeads),
+      (slot) => slot.endpoint === endpoint && (isForLoan ? slot.isSpare : slot.isFollowed),
     );
   }
 

@@ -88,12 +88,17 @@ export class Slot {
     return this.#standing === "current" && this.#rests.quarantined.until <= this.#deps.clock.now();
   }
 
+  /** Whether it has shown that it serves this chain, and gives heads. */
+  get isFollowed(): boolean {
+    return this.givesHeads && !this.#isUnproven;
+  }
+
   /** Whether the loans that the web app's visitors ask about may be read from it. */
   get isSpare(): boolean {
     const { until } = this.#rests.paused;
     const isReserved = until > 0 && this.#deps.clock.now() < until + RESERVED_MS;
 
-    return this.givesHeads && !this.#isUnproven && !isReserved;
+    return this.isFollowed && !isReserved;
   }
 
   /** What is wrong with its chain, as a sentence; null where nothing is. */

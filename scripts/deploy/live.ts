@@ -150,7 +150,10 @@ async function sortBatches(input: CheckInput, { batches, voted }: Batches, byVot
   return { timed, votes };
 }
 
-/** Takes these batches through the timelock, and leaves all else as it is. */
+/**
+ * Takes these batches through the timelock. All else that `deploy` has scheduled is cancelled first, because it could bring
+ * a replacement that the file no longer names, or enable a predecessor again.
+ */
 export async function planBatches(
   input: CheckInput,
   preferred: readonly (string | undefined)[],
@@ -160,9 +163,12 @@ export async function planBatches(
   const byVote = await isGovernor(input, proposer);
   const { timed, votes } = await sortBatches(input, changes, byVote);
   const { schedules, executes, waits } = await timelockSteps(input, timed, proposer);
+  const cancels = (await ownPending(input))
+    .filter((pending) => timed.every(({ operation }) => operation !== pending))
+    .map((pending) => cancelStep(input, pending, proposer, byVote));
 
   return {
-    steps: [...schedules, ...executes, ...votes],
+    steps: [...cancels, ...schedules, ...executes, ...votes],
     batches: changes.batches,
     waiting: waits,
     proposer,

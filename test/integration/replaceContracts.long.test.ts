@@ -79,6 +79,29 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
     await passTimelock();
   });
 
+  it("cancels a scheduled replacement that the file no longer names, and keeps the one that it does", async () => {
+    const timelock = await ethers.getContractAt(
+      "TimelockController",
+      replacing.readAddress("TimelockController"),
+    );
+    const from = (await ethers.provider.getBlockNumber()) + 1;
+    replacing.name("SkillLedger", "Deleverager");
+    await trial.deploy("dao");
+
+    const scheduled = await timelock.queryFilter(timelock.filters.CallScheduled(), from);
+    const isPending = (id: string): Promise<boolean> =>
+      timelock.isOperationPending(
+        scheduled.find(({ args }) => args.target === replacing.readAddress(id))!.args.id,
+      );
+
+    replacing.name("SkillLedger");
+    await trial.deploy("dao");
+    expect([await isPending("Committee"), await isPending("Deleverager")]).to.deep.equal([true, false]);
+
+    replacing.name();
+    expect(await trial.deploy("dao")).to.contain("Everything stands as planned");
+  });
+
   it("replaces the guardian alone, and notices a role that its old adapter gets back", async () => {
     const { acl } = await connectToAave();
     const adapter = replacing.readAddress("AaveV3PauseAdapter");

@@ -8,7 +8,7 @@ import type { PoolWithALoan } from "../fixtures/adapters/compoundV2World.ts";
 import { deployComet } from "../fixtures/adapters/deployComet.ts";
 import { sendChecked } from "../fixtures/adapters/deployCompoundV2.ts";
 import { deployMetaMorpho } from "../fixtures/adapters/deployMetaMorpho.ts";
-import { deployVaultV2 } from "../fixtures/adapters/deployVaultV2.ts";
+import { collateralIdData, deployVaultV2 } from "../fixtures/adapters/deployVaultV2.ts";
 import { VENUS_NETWORK, toRatio } from "../fixtures/adapters/deployVenus.ts";
 import { SET_FACTOR, aVenusWithALoan } from "../fixtures/adapters/venusWorld.ts";
 import { DAO, anExample, vaultReserves } from "../fixtures/anExample.ts";
@@ -98,6 +98,12 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
     );
     await expect(adapter.copyLowerings([])).to.be.revertedWithCustomError(adapter, "OnlyInstaller");
     await adapter.revokeRaise(raiseOf(steth, 2_000_000n * USDC));
+
+    const id = ethers.keccak256(collateralIdData(steth));
+    const former = await ethers.getContractAt("MorphoVaultV2Adapter", formerPauser);
+    expect(await adapter.loweredAt(id), "the freeze counts from the takeover").to.be.above(
+      await former.loweredAt(id),
+    );
 
     const later = raiseOf(steth, 3_000_000n * USDC);
     await vault.submit(later);
