@@ -302,7 +302,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
     }
 
     /// @dev A stopped asset's price is in doubt, and must not become its first one on record.
-    function _notePrice(address asset) private {
+    function _notePrice(address asset) internal {
         if (!_isStopped(asset)) _prices.note(address(provider), asset);
     }
 
@@ -326,7 +326,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         if (offer.taken < request.minTaken) revert TooLittleTaken(offer.taken, request.minTaken);
     }
 
-    function _quote(Request memory request) private view returns (Quote memory offer, uint256 toSwitchOff) {
+    function _quote(Request memory request) internal view virtual returns (Quote memory offer, uint256 toSwitchOff) {
         Terms storage terms = _terms[request.borrower];
         if (terms.expiry == 0) return _refused(offer, Reason.NoTerms);
         Repayment.Loan memory loan;

@@ -9,36 +9,32 @@ import {Successor} from "./Successor.sol";
 
 /// @title SuccessorDeleverager
 /// @notice A deleverager that takes the policies and the disabled assets of a live one (U1, U2). It takes no borrower's
-/// terms, because only their owner may set them (D1). Its record of prices begins when it is created. Until it
-/// takes over, all its assets are disabled: borrowers can opt in, but only the predecessor repays.
+/// terms, because only their owner may set them (D1). Borrowers can opt in from its creation on, but it repays nothing
+/// until it takes over. It then has its predecessor's record of prices, and stops every asset that either has disabled.
 contract SuccessorDeleverager is Deleverager, Successor {
+    bool private _hasTakenOver;
+
     constructor(
         IAavePoolAddressesProvider newProvider,
         IRiskOracle newOracle,
         address admin,
         address brake,
         Succession memory succession
-    ) Deleverager(newProvider, newOracle, admin, brake) Successor(succession) {
-        address[] memory assets = IAaveDebt(address(pool)).getReservesList();
-
-        for (uint256 i = 0; i < assets.length; ++i) {
-            isDisabled[assets[i]] = true;
-            emit AssetDisabled(assets[i]);
-
-            // The feed of such an asset may be broken, so its price must not go on record (D6).
-            if (Deleverager(succession.predecessor).isDisabled(assets[i])) {
-                delete _prices.highest[assets[i]];
-                delete _prices.confirmedAt[assets[i]];
-            }
-        }
-    }
+    ) Deleverager(newProvider, newOracle, admin, brake) Successor(succession) {}
 
     /// @notice Takes over every reserve of the pool. Only the installer.
     function takeOver() external nonReentrant {
         _announceTakeover();
+        _hasTakenOver = true;
 
         address[] memory assets = IAaveDebt(address(pool)).getReservesList();
         for (uint256 i = 0; i < assets.length; ++i) _takeOverAsset(assets[i]);
+    }
+
+    function _quote(Request memory request) internal view override returns (Quote memory offer, uint256 toSwitchOff) {
+        if (_hasTakenOver) return super._quote(request);
+
+        offer.reason = Reason.AssetStopped;
     }
 
     function _takeOverAsset(address asset) private {
@@ -49,10 +45,24 @@ contract SuccessorDeleverager is Deleverager, Successor {
         _policies[asset] = policy;
         emit PolicySet(asset, policy);
 
-        isDisabled[asset] = former.isDisabled(asset);
+        if (former.isDisabled(asset)) isDisabled[asset] = true;
         if (isDisabled[asset]) emit AssetDisabled(asset);
+
+        // What this contract has seen so far may come from a broken feed (D6). A stopped asset's record stays in doubt.
+        _prices.highest[asset] = _readFormerRecord(asset);
+        delete _prices.confirmedAt[asset];
+        _notePrice(asset);
 
         // Interaction:
         former.disable(asset);
+    }
+
+    /// @dev Release 0.5.0 keeps no record. If the call ran out of gas instead, too little would be left for `disable`.
+    function _readFormerRecord(address asset) private view returns (uint256) {
+        try Deleverager(predecessor).highestPriceOf(asset) returns (uint256 price) {
+            return price;
+        } catch {
+            return 0;
+        }
     }
 }
