@@ -1,7 +1,32 @@
 // What the ledger rates, and what the history records.
-import type { MarketParameters } from "./parameters.ts";
+import { z } from "zod";
+import { whole } from "./policies.ts";
 
-type LedgerParameters = MarketParameters["ledger"];
+export const ledgerSchema = z.strictObject({
+  /** Longest silence of a feed within a window; longer, and the window is void. */
+  gapLimit: whole(3_600, 604_800),
+  epochLength: whole(86_400, 7_776_000),
+  /** One round in so many is rated. Files of earlier releases lack it, and their ledgers rate every round. */
+  sampleRounds: whole(1).optional(),
+  /** A member with fewer judged forecasts in an epoch keeps its weight. */
+  minEvents: whole(1),
+  learningRate: whole(1, 1_000),
+  stepBps: whole(1, 5_000),
+  floorBps: whole(1, 10_000),
+  operatorCapBps: whole(1, 10_000),
+  modelCapBps: whole(1, 10_000),
+});
+
+type LedgerParameters = z.infer<typeof ledgerSchema>;
+
+/** The sections of the parameters that ledger and history must fit. */
+interface Sections {
+  readonly ledger: LedgerParameters;
+  readonly oracle: { readonly roundLength: number };
+  readonly reserves: Readonly<Record<string, unknown>>;
+  readonly pool?: object | undefined;
+  readonly history?: readonly string[] | undefined;
+}
 
 /** The same ledger without a sample. */
 export const rateEveryRound = ({ sampleRounds = 1, ...ledger }: LedgerParameters): LedgerParameters => ({
@@ -11,7 +36,7 @@ export const rateEveryRound = ({ sampleRounds = 1, ...ledger }: LedgerParameters
 
 /** @param scoreNames The scored reserves, "pool", and "pegs.SYMBOL" for each peg. */
 export function* listLedgerProblems(
-  { ledger, oracle, pool, reserves, history = [] }: MarketParameters,
+  { ledger, oracle, pool, reserves, history = [] }: Sections,
   scoreNames: readonly string[],
 ): Generator<string> {
   for (const symbol of history)

@@ -7,7 +7,7 @@ import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { whyUnsupported } from "../../committee/scoring/scores/table.ts";
 import { capsProblems, capsSchema } from "./caps-policy.ts";
-import { listLedgerProblems } from "./ledger-parameters.ts";
+import { ledgerSchema, listLedgerProblems } from "./ledger-parameters.ts";
 import {
   bps,
   guardianSchema,
@@ -70,20 +70,7 @@ export const parametersSchema = z.strictObject({
     challengeTime: seconds,
     raiseNotice: whole(604_800),
   }),
-  ledger: z.strictObject({
-    /** Longest silence of a feed within a window; longer, and the window is void. */
-    gapLimit: whole(3_600, 604_800),
-    epochLength: whole(86_400, 7_776_000),
-    /** One round in so many is rated. Files of earlier releases lack it, and their ledgers rate every round. */
-    sampleRounds: whole(1).optional(),
-    /** A member with fewer judged forecasts in an epoch keeps its weight. */
-    minEvents: whole(1),
-    learningRate: whole(1, 1_000),
-    stepBps: whole(1, 5_000),
-    floorBps: whole(1, 10_000),
-    operatorCapBps: whole(1, 10_000),
-    modelCapBps: whole(1, 10_000),
-  }),
+  ledger: ledgerSchema,
   oracle: z.strictObject({ roundLength: seconds, maxAge: seconds, horizon: seconds }),
   /** Under an hour is no wait in which anyone could object (C1). */
   timelock: z.strictObject({ minDelay: whole(3_600) }),
