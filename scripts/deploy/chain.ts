@@ -150,7 +150,7 @@ export function createSender(
       const wallet = createGasWallet(key, chainId, rpc, NO_STORE);
       const call: WalletCall = {
         round: 0n,
-        to: (to ?? null) as WalletCall["to"],
+        to: to as WalletCall["to"],
         data: data as WalletCall["data"],
         gas: BigInt(await estimate(title, { to, data })),
         hasPostingGas: true,
