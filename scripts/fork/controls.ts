@@ -8,7 +8,7 @@ import { DevError } from "../dev/ports.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import type { Clock } from "./clock.ts";
 import { awaitFreeze } from "./freeze.ts";
-import type { Asset } from "./market.ts";
+import type { Asset } from "./links.ts";
 import type { System } from "./system.ts";
 
 /** A price moves over several rounds, so that scores and steward answer while it falls. */

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { RUNG_NAMES } from "../deploy/policies.ts";
 import type { Clock } from "./clock.ts";
-import type { Asset } from "./market.ts";
+import type { Asset } from "./links.ts";
 import type { System } from "./system.ts";
 
 export const FREEZE = RUNG_NAMES.indexOf("freeze");

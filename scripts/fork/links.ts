@@ -1,10 +1,35 @@
 // Which feeds of a fork move together. The rule: each coin has one price in dollars, and every feed reports its coin's
 // price divided by that of its quote. A coin that is known only by a rate moves with that rate's quote.
+import type { Hex } from "../../committee/lib/hex.ts";
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
 import { seriesBehind } from "../assess/chain/history.ts";
 import type { Leg } from "../assess/chain/oracles.ts";
 import { familyOf } from "../assess/symbols.ts";
-import type { Asset, Feed } from "./market.ts";
+
+export interface Feed {
+  readonly address: Hex;
+  /** Its answer at the fork. */
+  readonly start: number;
+  /** Its real hourly answers before the fork, as far as they were read. */
+  readonly closes: readonly (number | null)[];
+  /** What it prices, by its description and by its use as the models' bitcoin or ether. */
+  readonly coins?: readonly string[];
+  /** Of a rate, such as stETH/ETH: the dollar feed of its quote. */
+  readonly quotedIn?: Feed;
+}
+
+export interface Asset {
+  readonly symbol: string;
+  readonly token: Hex;
+  /** The feed with which the pool's price is moved; null if there is none. */
+  readonly lever: Feed | null;
+  /** All feeds that raise the pool's price of it. */
+  readonly drivers: readonly Feed[];
+  /** The feed that the models read; null if no score is about its price. */
+  readonly scored: Feed | null;
+  /** The feeds that the tripwires hold the pool's price against. */
+  readonly references: readonly Feed[];
+}
 
 /** Wrapped ether is ether, but staked ether and each dollar coin have prices of their own. */
 function nameCoin(symbol: string): string {

@@ -1,39 +1,13 @@
 // The world outside a forked pool: what each asset costs, and the feeds that report it.
-import type { Hex } from "../../committee/lib/hex.ts";
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
 import { familyOf } from "../assess/symbols.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import type { Fork } from "./chain.ts";
 import { encodePush, sendPushes } from "./feeds.ts";
-import { linkFeeds } from "./links.ts";
+import { linkFeeds, type Asset, type Feed } from "./links.ts";
 
 /** So many hours of all feeds fit into one transaction. */
 const HOURS_AT_ONCE = 48;
-
-export interface Feed {
-  readonly address: Hex;
-  /** Its answer at the fork. */
-  readonly start: number;
-  /** Its real hourly answers before the fork, as far as they were read. */
-  readonly closes: readonly (number | null)[];
-  /** What it prices, by its description and by its use as the models' bitcoin or ether. */
-  readonly coins?: readonly string[];
-  /** Of a rate, such as stETH/ETH: the dollar feed of its quote. */
-  readonly quotedIn?: Feed;
-}
-
-export interface Asset {
-  readonly symbol: string;
-  readonly token: Hex;
-  /** The feed with which the pool's price is moved; null if there is none. */
-  readonly lever: Feed | null;
-  /** All feeds that raise the pool's price of it. */
-  readonly drivers: readonly Feed[];
-  /** The feed that the models read; null if no score is about its price. */
-  readonly scored: Feed | null;
-  /** The feeds that the tripwires hold the pool's price against. */
-  readonly references: readonly Feed[];
-}
 
 interface Quote {
   /** The market's price, as a multiple of that at the fork. */

@@ -18,10 +18,9 @@ import type { OpenDeployment } from "../deploy/open.ts";
 import { DevError } from "../dev/ports.ts";
 import type { Fork } from "./chain.ts";
 import { copyFeed, encodePush, placeFeed } from "./feeds.ts";
-import { addQuotes, chooseLever } from "./links.ts";
+import { addQuotes, chooseLever, type Asset, type Feed } from "./links.ts";
 import type { ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
-import type { Asset, Feed } from "./market.ts";
 import type { ForkOptions } from "./options.ts";
 import { toRpcSource } from "./views.ts";
 

@@ -5,7 +5,7 @@ import { printable, say } from "../../command-line/terminal.ts";
 import type { Clock } from "../../fork/clock.ts";
 import { awaitFreeze } from "../../fork/freeze.ts";
 import type { Reaction } from "../../fork/freeze.ts";
-import type { Asset } from "../../fork/market.ts";
+import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
 import { readPrices } from "../../fork/take-over.ts";
 import { openTester } from "../lenders/tester.ts";

@@ -4,7 +4,7 @@ import { percent } from "../../../committee/lib/words.ts";
 import { listed, several, usd } from "../../assess/words.ts";
 import type { OpenDeployment } from "../../deploy/open.ts";
 import { FREEZE, readRung } from "../../fork/freeze.ts";
-import type { Asset } from "../../fork/market.ts";
+import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
 import { NO_POOL, NO_READER } from "../stage.ts";
 import { notRun } from "../types.ts";

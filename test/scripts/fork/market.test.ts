@@ -2,9 +2,8 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Fork } from "../../../scripts/fork/chain.ts";
-import { addQuotes, chooseLever } from "../../../scripts/fork/links.ts";
+import { addQuotes, chooseLever, type Asset, type Feed } from "../../../scripts/fork/links.ts";
 import { ForkMarket } from "../../../scripts/fork/market.ts";
-import type { Asset, Feed } from "../../../scripts/fork/market.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 
