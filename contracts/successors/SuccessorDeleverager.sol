@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Deleverager} from "../Deleverager.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {IAaveDebt} from "../interfaces/aave/IAaveDebt.sol";
@@ -10,7 +11,8 @@ import {Successor} from "./Successor.sol";
 /// @title SuccessorDeleverager
 /// @notice A deleverager that takes the policies and the disabled assets of a live one (U1, U2). It takes no borrower's
 /// terms, because only their owner may set them (D1). Borrowers can opt in from its creation on, but it repays nothing
-/// until it takes over. It then has its predecessor's record of prices, and stops every asset that either has disabled.
+/// until it takes over. It then stops every asset that either contract has disabled. A stopped asset gets no price on
+/// record, as in a new deleverager. Any other asset gets the highest price that either contract has seen (D6).
 contract SuccessorDeleverager is Deleverager, Successor {
     bool private _hasTakenOver;
 
@@ -32,9 +34,12 @@ contract SuccessorDeleverager is Deleverager, Successor {
     }
 
     function _quote(Request memory request) internal view override returns (Quote memory offer, uint256 toSwitchOff) {
-        if (_hasTakenOver) return super._quote(request);
+        (offer, toSwitchOff) = super._quote(request);
+        if (_hasTakenOver || offer.reason == Reason.NoTerms) return (offer, toSwitchOff);
 
         offer.reason = Reason.AssetStopped;
+        offer.repaid = 0;
+        offer.taken = 0;
     }
 
     function _takeOverAsset(address asset) private {
@@ -48,8 +53,8 @@ contract SuccessorDeleverager is Deleverager, Successor {
         if (former.isDisabled(asset)) isDisabled[asset] = true;
         if (isDisabled[asset]) emit AssetDisabled(asset);
 
-        // What this contract has seen so far may come from a broken feed (D6). A stopped asset's record stays in doubt.
-        _prices.highest[asset] = _readFormerRecord(asset);
+        // Both records of a stopped asset may come from the broken feed for which it was stopped.
+        _prices.highest[asset] = _isStopped(asset) ? 0 : Math.max(_prices.highest[asset], _readFormerRecord(asset));
         delete _prices.confirmedAt[asset];
         _notePrice(asset);
 

@@ -1,12 +1,11 @@
 import { expect } from "chai";
-import { MaxUint256, id as hashOfText } from "ethers";
+import { MaxUint256, ZeroHash, id as hashOfText } from "ethers";
 import { network } from "hardhat";
+import released from "../../scripts/deploy/released.json" with { type: "json" };
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
-
-const EIGHT_DAYS = 8 * 86_400;
 
 type World = Awaited<ReturnType<typeof deployDeleverager>>;
 
@@ -59,6 +58,24 @@ async function createSuccessor({
   return next;
 }
 
+async function aLoanUnder(release: "0.5.0" | "0.6.0" | "today"): Promise<World> {
+  const world = await networkHelpers.loadFixture(aLoanWithLink);
+  if (release === "today") return world;
+
+  const { bytecode } = released[release].Deleverager;
+  const factory = new ethers.ContractFactory(world.deleverager.interface, bytecode, world.dao);
+  const old = await factory.deploy(world.aave.providerAddress, world.oracle, world.dao, world.brake);
+
+  return { ...world, deleverager: await ethers.getContractAt("Deleverager", old, world.dao) };
+}
+
+const listOrders = (steps: readonly string[]): string[][] =>
+  steps.length === 0
+    ? [[]]
+    : steps.flatMap((first) =>
+        listOrders(steps.filter((step) => step !== first)).map((rest) => [first, ...rest]),
+      );
+
 describe("SuccessorDeleverager", () => {
   it("U1 repays nothing before its takeover, and then what its predecessor would have", async () => {
     const world = await networkHelpers.loadFixture(aProtectedLoan);
@@ -70,38 +87,43 @@ describe("SuccessorDeleverager", () => {
       "NothingToRepay",
     );
 
+    const early = await next.quote(world.borrower, world.tokens.WETH, world.tokens.USDC, MaxUint256);
+    expect([early.health, early.taken]).to.deep.equal([(await world.quote()).health, 0n]);
+
     await next.takeOver();
     await expect(next.connect(world.keeper).deleverage(world.request)).to.emit(next, "Deleveraged");
   });
 
-  it("U2 D6 sells nothing beside a disabled asset's broken price, in whatever order things have happened", async () => {
-    const listOrders = (steps: readonly string[]): string[][] =>
-      steps.length === 0
-        ? [[]]
-        : steps.flatMap((first) =>
-            listOrders(steps.filter((step) => step !== first)).map((rest) => [first, ...rest]),
-          );
+  for (const release of ["0.5.0", "0.6.0", "today"] as const) {
+    it(`U2 D6 sells nothing beside a disabled asset's broken price in any order of events, after the release of ${release}`, async () => {
+      for (const order of listOrders(["create", "takeOver", "break", "policy", "disable"])) {
+        const isBefore = (a: string, b: string): boolean => order.indexOf(a) < order.indexOf(b);
+        if (isBefore("takeOver", "create") || isBefore("disable", "policy")) continue;
 
-    for (const order of listOrders(["create", "break", "disable", "wait"])) {
-      const world = await networkHelpers.loadFixture(aLoanWithLink);
-      const { borrower, tokens, deleverager } = world;
-      let next: Awaited<ReturnType<typeof createSuccessor>> | undefined;
+        const world = await aLoanUnder(release);
+        const { borrower, tokens } = world;
+        let next: Awaited<ReturnType<typeof createSuccessor>> | undefined;
 
-      for (const step of order) {
-        if (step === "create") next = await createSuccessor(world);
-        if (step === "break") await world.setPrice("LINK", 0.004);
-        if (step === "disable") await deleverager.connect(world.brake).disable(tokens.LINK);
-        if (step === "wait") await networkHelpers.time.increase(EIGHT_DAYS);
+        for (const step of order) {
+          const live = isBefore("takeOver", step) ? next! : world.deleverager;
+
+          if (step === "create") next = await createSuccessor(world);
+          if (step === "takeOver") await next!.takeOver();
+          if (step === "break") await world.setPrice("LINK", 0.0001);
+          if (step === "policy") await live.setPolicy(tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+          if (step === "disable") await live.connect(world.brake).disable(tokens.LINK);
+        }
+
+        // The manual's limit: neither contract knows a sound price, and nobody has stopped the asset by the takeover.
+        const isReset = release === "0.6.0" && isBefore("break", "policy") && isBefore("policy", "takeOver");
+        const isBlind =
+          (release === "0.5.0" || isReset) && isBefore("break", "create") && isBefore("takeOver", "disable");
+
+        const { taken } = await next!.quote(borrower, tokens.WETH, tokens.USDC, MaxUint256);
+        expect(taken > 0n, order.join()).to.equal(isBlind);
       }
-
-      const before = await world.quote();
-      await next!.takeOver();
-      const after = await next!.quote(borrower, tokens.WETH, tokens.USDC, MaxUint256);
-
-      expect([after.reason, after.taken], order.join()).to.deep.equal([before.reason, 0n]);
-      expect(await next!.highestPriceOf(tokens.LINK), order.join()).to.equal(4n * 10n ** 8n);
-    }
-  });
+    });
+  }
 
   it("U2 keeps an asset disabled that the brake has disabled on it before the takeover", async () => {
     const world = await networkHelpers.loadFixture(aProtectedLoan);
