@@ -15,9 +15,9 @@ import {MarketId, MarketKind} from "./types/MarketId.sol";
 /// @title SampledSkillLedger
 /// @notice A skill ledger that rates one round of each period, because the forecasts of one day overlap.
 ///
-/// Time model: every round is witnessed, as in `SkillLedger`. A period's deadline is its end plus the oracle's `maxAge`,
-/// when none of its observations can be witnessed any more. The first price after that draws the rated round. Unlike a
-/// block hash, that price stays readable, so nobody gets another draw by waiting.
+/// Time model: members have every round witnessed, as in `SkillLedger`. A period closes `maxAge` after its end, because
+/// the oracle's `maxAge` is the limit for witnessing a round. The seed feed's first price after that selects the round
+/// that is rated. Unlike a block hash, that price stays readable, so nobody can get another selection by waiting.
 ///
 /// Guarantees
 /// - R13 Only the drawn round of a period counts. No member knows it when signing, and no sender can choose it.
