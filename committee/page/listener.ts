@@ -17,6 +17,8 @@ export interface PageInput {
   readonly listen: string;
   readonly shows: Shows;
   readonly routes: Readonly<Record<string, Route>>;
+  /** Ends what the routes do in the background. */
+  readonly onClose?: () => Promise<void>;
 }
 
 /** Nothing from other hosts, no inline code, no frames around it. */
@@ -56,7 +58,7 @@ const refusal = async (code: number, error: string): Promise<Answer> => [
 ];
 
 /** Serves the page and its public JSON. It answers anybody, and reads nothing but the path and the query. */
-export async function startPage({ listen, shows, routes }: PageInput): Promise<StatusServer> {
+export async function startPage({ listen, shows, routes, onClose }: PageInput): Promise<StatusServer> {
   const files = await bundlePage(shows);
   /** The newest of each path: packed once, however many ask for it at the same time. */
   const kept = new Map<string, Promise<Packed>>();
@@ -83,7 +85,7 @@ export async function startPage({ listen, shows, routes }: PageInput): Promise<S
     const isNews = known === undefined || !bytes.equals(known.plain);
     return [200, isNews ? await keep(path, pack(bytes, JSON_TYPE)) : known];
   };
-  return openServer(listen, { name: "page", key: "page.listen" }, (request, response) => {
+  const server = await openServer(listen, { name: "page", key: "page.listen" }, (request, response) => {
     find(request)
       .catch((error: unknown) => refusal(503, messageOf(error)))
       .then((found) => {
@@ -91,6 +93,8 @@ export async function startPage({ listen, shows, routes }: PageInput): Promise<S
       })
       .catch(() => response.destroy());
   });
+
+  return { ...server, close: () => server.close().then(onClose) };
 }
 
 function send(

@@ -8,7 +8,7 @@ import { NATIVE } from "../lib/token.ts";
 import { sentence } from "../lib/words.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { toPrice } from "../chain/feeds/closes.ts";
-import { MARKET_KIND, feedOf } from "../chain/roster.ts";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS, feedOf } from "../chain/roster.ts";
 import type { Market, Roster } from "../chain/roster.ts";
 import { readOptionalView, readOptionalViews, readViews } from "../chain/views.ts";
 import { decodeMessage } from "../consensus/network/messages.ts";
@@ -79,6 +79,8 @@ export async function readMarkets(
     const stopsLending = guard !== null && (rung === "borrowing-off" || rung === "ltv-zero");
     return {
       id,
+      target,
+      ...(subject !== ALL_COLLATERAL && subject !== WRITE_OFFS && { asset: subject }),
       fallBps,
       horizonSeconds,
       ...eventOf(market),
@@ -92,6 +94,7 @@ export async function readMarkets(
       priceUsd: answer === undefined || decimals === null ? null : toPrice(answer, Number(decimals)),
       ...limitsOf(preview, policy, baselines?.[0]),
       ...alarmOf(policy, guard),
+      ...(policy && { bandsBps: policy.bands.map(({ enter }) => Number(enter)) }),
       rung,
       ...(stopsLending && { stopsLoansOf: await readLentAssets(guard, at) }),
     };

@@ -93,7 +93,14 @@ export const createHistoryReader =
     const { times, scoresBps, pricesUsd } =
       markets.get(marketId) ?? refuse("This node knows no such market.");
     const first = scoresBps.findIndex((score) => score !== null);
-    const from = Math.max(first, times.length - WEEK_HOURS);
+    const days = query.get("days");
+    if (days !== null && !/^(?:[1-9]|[12]\d|30)$/.test(days))
+      refuse('"days" must be a whole number from 1 to 30.');
+
+    const from =
+      days === null
+        ? Math.max(first, times.length - WEEK_HOURS)
+        : Math.max(0, times.length - 1 - 24 * Number(days));
     return Promise.resolve({
       marketId,
       times: times.slice(from),

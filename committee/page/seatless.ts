@@ -3,6 +3,7 @@ import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import { createLoanRoute } from "./borrower/answers.ts";
 import type { LoanRouteDeps } from "./borrower/answers.ts";
 import { UNJUDGED } from "./borrower/loans.ts";
+import type { DashboardDeps } from "./dashboard/routes.ts";
 import type { PageState, WatchedVotes } from "./types.ts";
 
 /** What the page shows of a node without a seat on a committee. */
@@ -20,19 +21,23 @@ const LONGEST_MS = 15_000;
 /** However many ask, the newest block is read once in this time. */
 const HEAD_MS = 2_000;
 
-/** Serves "My loan", the votes and the tripwires' alerts; null where the configuration asks for no page. */
-export async function openSeatlessPage(deps: SeatlessPageDeps): Promise<StatusServer | null> {
+/** Serves Markets, "My loan", the votes and the tripwires' alerts; null where the configuration asks for no page. */
+export async function openSeatlessPage(deps: SeatlessPageDeps & DashboardDeps): Promise<StatusServer | null> {
   const { page } = deps.config;
   if (page === undefined) return null;
 
   // The bundler is loaded only where there is a page.
   const { startPage } = await import("./listener.ts");
+  const { openDashboard } = await import("./dashboard/routes.ts");
+
+  const dashboard = openDashboard(deps);
   const routes = {
+    ...dashboard.routes,
     "/api/state": createSeatlessStateReader(deps),
     "/api/loan": createLoanRoute(deps, { read: () => Promise.resolve({}), createJudge: () => UNJUDGED }),
   };
 
-  return startPage({ listen: page.listen, shows: "node", routes });
+  return startPage({ listen: page.listen, shows: "node", routes, onClose: dashboard.close });
 }
 
 export function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {
@@ -47,6 +52,7 @@ export function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise
       block: await readBlock(),
       seatless: {
         hasLoans: pools.length > 0 || deleverager !== undefined,
+        ...(pools.length > 0 && { hasPools: true }),
         ...(watched && { hasVotes: true }),
       },
       committee: { members: 0, needed: 0, maxAgeSeconds: 0, round: null, seats: [], checks: deps.checks() },

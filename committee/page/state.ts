@@ -4,6 +4,7 @@ import { ledgerAbi } from "../lib/abi.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
+import { MARKET_KIND } from "../chain/roster.ts";
 import type { Roster } from "../chain/roster.ts";
 import { readOptionalViews } from "../chain/views.ts";
 import type { NodeDeps } from "../node/parts.ts";
@@ -13,6 +14,7 @@ import type { Store } from "../store/sqlite.ts";
 import { createActsReader } from "./acts.ts";
 import { createBorrowerReader } from "./borrower/route.ts";
 import { createCheckReader, createGroundsReader } from "./check.ts";
+import { openDashboard } from "./dashboard/routes.ts";
 import { readMarkets } from "./markets.ts";
 import { createModelLabels } from "./model-labels.ts";
 import { outcomesOf } from "./outcomes.ts";
@@ -42,14 +44,23 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
   const { startPage } = await import("./listener.ts");
   const readPast = createPastReader(deps);
   const readState = createStateReader(deps, readPast);
+  const dashboard = openDashboard(deps, {
+    readPast,
+    isScored: (pool, asset) =>
+      (deps.contexts.current?.roster.markets ?? []).some(
+        ({ kind, target, subject }) =>
+          kind === MARKET_KIND.Collateral && target === pool && subject === asset,
+      ),
+  });
   const routes = {
+    ...dashboard.routes,
     "/api/state": readState,
     "/api/history": createHistoryReader(readPast),
     "/api/check": createCheckReader(deps),
     "/api/loan": createBorrowerReader(deps, readState),
     "/api/grounds": createGroundsReader(deps),
   };
-  return startPage({ listen: page.listen, shows: "node", routes });
+  return startPage({ listen: page.listen, shows: "node", routes, onClose: dashboard.close });
 }
 
 const LONGEST_MS = 15_000;

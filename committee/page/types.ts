@@ -36,7 +36,11 @@ export interface PageState {
   /** The model of each seat, by the member's index. */
   readonly seatedModels?: readonly ModelLabel[];
   /** Set by a node without a seat, which knows no members or markets. It reads some pool's loans, or some governor's votes. */
-  readonly seatless?: { readonly hasLoans: boolean; readonly hasVotes?: boolean };
+  readonly seatless?: {
+    readonly hasLoans: boolean;
+    readonly hasVotes?: boolean;
+    readonly hasPools?: boolean;
+  };
 }
 
 /** Forecasts of price falls whose time is over, of all markets together. */
@@ -70,7 +74,7 @@ export interface SkillState {
   readonly baseLoss: number;
 }
 
-/** What GET /api/history?market=ID answers: a market's last week, hour by hour, the oldest first. */
+/** What GET /api/history?market=ID answers: a market's last week, or with `&days=N` up to 30 days, hour by hour, the oldest first. */
 export interface HistoryState {
   readonly marketId: Hex;
   readonly times: readonly number[];
@@ -143,6 +147,9 @@ export interface MarketState {
   readonly id: Hex;
   /** The collateral's symbol; of a lending pool as a whole its address. */
   readonly name: string;
+  /** The pool, and the asset unless the score is about the whole pool. Recordings and earlier releases lack both. */
+  readonly target?: Hex;
+  readonly asset?: Hex;
   /** The score is the chance of a fall of the price; of a pool, that it loses such a share of its loans; of `liquidity`, that a reserve runs dry. */
   readonly kind: "price" | "pool" | "peg" | "liquidity";
   /** The event in words, without its horizon. Recordings and earlier releases lack it. */
@@ -165,6 +172,8 @@ export interface MarketState {
   readonly tightensFromBps: number | null;
   /** Score and spread from which the market counts as at risk: the steward's last band, or else the guardian's first rung. */
   readonly alarmBps?: number;
+  /** Score and spread at which each of the steward's bands begins. */
+  readonly bandsBps?: readonly number[];
   /** Of a pool's market: what it stands to lose by this node's own forecast; null where it has none. */
   readonly pool: PoolState | null;
   /** What the guardian stopped; null where this node knows no guardian. */

@@ -12,6 +12,9 @@ import { openUniswap } from "./uniswap.ts";
 import { openWindow } from "./window.ts";
 import type { KeptLogs } from "./window.ts";
 
+/** What sells within an hour where nobody says, if buyers are few: about what one large DEX pool bids within 2 %. */
+export const THIN_DEPTH_USD = 500_000;
+
 interface Exchange {
   /** Ether stands among them as `ETHER`. */
   readonly tokens: readonly Hex[];

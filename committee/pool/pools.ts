@@ -85,7 +85,11 @@ export interface PoolReaderDeps {
 export function createPoolReaders(deps: PoolReaderDeps): readonly PoolReader[] {
   const { config, rpc, log, clock = systemClock } = deps;
   return config.pools.map((entry) => {
-    const turns = new Turns({ read: readerOf(entry, deps), head: (signal) => rpc.head(signal), clock });
+    const turns = new Turns({
+      read: openPoolReading(entry, deps),
+      head: (signal) => rpc.head(signal),
+      clock,
+    });
     return {
       config: entry,
       read: (block, signal) => turns.read(block, signal),
@@ -100,7 +104,15 @@ export function createPoolReaders(deps: PoolReaderDeps): readonly PoolReader[] {
 
 const UNREAD = "A pool could not be read.";
 
-function readerOf(entry: PoolConfig, { config, rpc, store, log }: PoolReaderDeps): PoolReader["read"] {
+type ReadingDeps = Omit<PoolReaderDeps, "config"> & {
+  readonly config: { readonly chain: { readonly multicall: Hex } };
+};
+
+/** Reads one pool again and again. The caller must wait for a reading before it starts the next. */
+export function openPoolReading(
+  entry: PoolConfig,
+  { config, rpc, store, log }: ReadingDeps,
+): PoolReader["read"] {
   const { pool, protocol } = entry;
   const onProgress = (progress: Progress) => {
     log.info({ event: "pool.searched", pool, ...progress }, "Reading a pool's borrowers.");

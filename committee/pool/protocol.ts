@@ -8,6 +8,7 @@ import type { Gauge } from "./gauge.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { FindTerms } from "./probes.ts";
 import type { OpenPool } from "./reader.ts";
+import type { ReadUsage } from "./usage.ts";
 
 /** All that nodes and commands know of a lending protocol. Each has a folder here, and a row in protocols.ts. */
 export interface Protocol {
@@ -31,6 +32,8 @@ export interface Protocol {
   readonly healthOf?: (pool: Hex, borrower: Hex) => View<Health>;
   /** Without it `review` and the nodes see no change of this protocol's terms when they simulate a proposal. */
   readonly findTerms?: FindTerms;
+  /** Without it the tab Markets shows the supply, the debt and the caps as unknown. */
+  readonly readUsage?: ReadUsage;
 }
 
 export interface ProtocolWords {

@@ -10,6 +10,7 @@ import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "./abi.ts";
 import { openAave } from "./loans.ts";
 import { findAaveTerms } from "./probes.ts";
+import { readAaveUsage } from "./usage.ts";
 import { AAVE_WORDS } from "./words.ts";
 
 const WAD = 10n ** 18n;
@@ -36,6 +37,7 @@ export const aave: Protocol = {
       health: Number(health) / Number(WAD),
     })),
   findTerms: findAaveTerms,
+  readUsage: readAaveUsage,
 };
 
 async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {

@@ -26,7 +26,10 @@ export const cometAbi = new Abi([
   "function isWithdrawPaused() view returns (bool)",
   "function numAssets() view returns (uint8)",
   "function storeFrontPriceFactor() view returns (uint256)",
+  "function totalBorrow() view returns (uint256)",
+  "function totalSupply() view returns (uint256)",
   "function totalsBasic() view returns (uint64, uint64 baseBorrowIndex, uint64, uint64, uint104, uint104 totalBorrowBase, uint40, uint8)",
+  "function totalsCollateral(address asset) view returns (uint128)",
   "function userBasic(address account) view returns (int104 principal, uint64, uint64, uint16 assetsIn, uint8 moreAssetsIn)",
 ]);
 

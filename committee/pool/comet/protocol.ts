@@ -10,6 +10,7 @@ import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { cometAbi } from "./abi.ts";
 import { openComet } from "./loans.ts";
 import { findCometTerms } from "./probes.ts";
+import { readCometUsage } from "./usage.ts";
 
 export const comet: Protocol = {
   words: {
@@ -37,6 +38,7 @@ export const comet: Protocol = {
   healthOf: (pool, borrower) =>
     mapView(cometAbi.at(pool).isLiquidatable(borrower), (isDue) => ({ isDue, health: null })),
   findTerms: findCometTerms,
+  readUsage: readCometUsage,
 };
 
 async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {

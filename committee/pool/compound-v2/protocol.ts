@@ -20,6 +20,7 @@ import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
 import { findCompoundV2Terms } from "./probes.ts";
 import { isCollateral, isOwnSwitchSet, stopOf } from "./switches.ts";
+import { readCompoundV2Usage } from "./usage.ts";
 import { findVenusFeed } from "./venus.ts";
 
 /** A collateral market that holds less can be taken over with a small gift. */
@@ -53,6 +54,7 @@ export const compoundV2: Protocol = {
   stopOf,
   healthOf,
   findTerms: findCompoundV2Terms,
+  readUsage: readCompoundV2Usage,
 };
 
 /** Today's core pool and isolated pools of Venus. `compoundV2.findTerms` finds their terms too. */
@@ -80,6 +82,7 @@ export const venus: Protocol = {
   countsInUsd: true,
   stopOf,
   healthOf,
+  readUsage: readCompoundV2Usage,
 };
 
 /** All freezes share the switches of borrowing, so those stay set while another asset is frozen. */

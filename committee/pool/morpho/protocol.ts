@@ -9,6 +9,7 @@ import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readCapped } from "./caps.ts";
 import { bonusOf, openVault } from "./loans.ts";
 import { findExecutedRaise } from "./raises.ts";
+import { readVaultUsage } from "./usage.ts";
 import { readVault } from "./vault.ts";
 
 export const morpho: Protocol = {
@@ -21,6 +22,7 @@ export const morpho: Protocol = {
   countsInUsd: false,
   // Nobody can stop a market of Morpho Blue.
   stopOf: () => Promise.resolve("none"),
+  readUsage: readVaultUsage,
 };
 
 /** A MetaMorpho vault lists every market that has a cap. */

@@ -100,7 +100,7 @@ const DISCOUNTS_BPS = [200, 500, 2_000];
 const MOST_LINKED = 5;
 
 /** The table of falls: first all prices but the dollar's together, then the largest linked collaterals, each alone. */
-export function fallsOf(pool: Pool): readonly Fall[] {
+export function fallsOf(pool: Pool, fallsBps = FALLS_BPS, discountsBps = DISCOUNTS_BPS): readonly Fall[] {
   const gaps = gapsOf(pool, () => false);
   const { book, columns } = toBook(pool, gaps);
   const backedUsd = pool.assets.map(() => 0);
@@ -116,10 +116,10 @@ export function fallsOf(pool: Pool): readonly Fall[] {
     .slice(0, MOST_LINKED);
   const together = columns.map(({ follows }) => follows !== null && follows !== DOLLAR);
   return fallTable(book, [
-    ...FALLS_BPS.map((fallBps) => ({ fallBps, falling: together })),
+    ...fallsBps.map((fallBps) => ({ fallBps, falling: together })),
     ...linked.flatMap((i) => {
       const alone = { asset: pool.assets[i]?.name ?? "", falling: columns.map((_, column) => column === i) };
-      return DISCOUNTS_BPS.map((fallBps) => ({ ...alone, fallBps }));
+      return discountsBps.map((fallBps) => ({ ...alone, fallBps }));
     }),
   ]);
 }

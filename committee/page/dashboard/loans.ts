@@ -1,0 +1,118 @@
+import { setImmediate } from "node:timers/promises";
+import type { PoolConfig } from "../../config.ts";
+import { usd } from "../../lib/words.ts";
+import { THIN_DEPTH_USD } from "../../pool/depth.ts";
+import { looksLikeDollar } from "../../pool/dollar.ts";
+import { badDebtOf, healthOf, usdIn, usedBy } from "../../pool/loan.ts";
+import type { Loan } from "../../pool/loan.ts";
+import type { PoolBook } from "../../pool/reader.ts";
+import { toPool } from "../../scoring/scores/pool/configured.ts";
+import { coverageOf, gapsOf, valuedLoansOf } from "../../scoring/scores/pool/coverage.ts";
+import { ownDebtOf } from "../../scoring/scores/pool/forecast.ts";
+import { fallsOf } from "../../scoring/scores/pool/judge.ts";
+import type { Pool } from "../../scoring/scores/pool/types.ts";
+import type { CollateralFigures, LoanFigures } from "./types.ts";
+
+const FALLS_BPS = [10_00, 20_00, 30_00];
+const DISTANCES_BPS = [0, 5_00, 10_00, 20_00, 30_00, 50_00, null];
+
+type Assumptions = Pick<PoolConfig, "assets" | "gasUsd">;
+
+const sumUsd = (loans: readonly Loan[], value: (loan: Loan) => number): number =>
+  Math.round(loans.reduce((sum, loan) => sum + value(loan), 0));
+
+/** What a pool's loans stand to lose. It gives way between its steps, because a large book takes a while. */
+export async function summarizeLoans(
+  book: PoolBook,
+  config: Assumptions,
+  depthsUsd: readonly number[],
+): Promise<LoanFigures> {
+  const pool = completePool(book, config, depthsUsd);
+  const coverage = coverageOf(
+    pool,
+    gapsOf(pool, () => false),
+  );
+  const loans = valuedLoansOf(pool);
+
+  await setImmediate();
+  const falls = fallsOf(pool, FALLS_BPS, []);
+  await setImmediate();
+
+  const due = loans.filter((loan) => healthOf(loan) < 1);
+  const collaterals = [...usedBy(loans, ["collateral"])].map(
+    (place) => [pool.assets[place]?.name ?? "", describeCollateral(loans, place)] as const,
+  );
+
+  return {
+    count: pool.loans.length,
+    debtUsd: Math.round(coverage.debtUsd),
+    // A pool rounds its total otherwise than its loans.
+    judgedShare: Math.floor(coverage.judgedShare * 1e4 + 0.01) / 1e4,
+    dueUsd: sumUsd(due, (loan) => ownDebtOf(loan) - badDebtOf(loan) * (loan.share ?? 1)),
+    badDebtUsd: Math.round(coverage.standingBadDebtUsd),
+    oldBadDebtUsd: Math.round(coverage.oldBadDebtUsd),
+    falls: falls.map(({ fallBps, liquidatedUsd, badDebtUsd }) => ({
+      fallBps,
+      liquidatedUsd: Math.round(liquidatedUsd),
+      badDebtUsd: Math.round(badDebtUsd),
+    })),
+    collaterals: Object.fromEntries(collaterals),
+    flags: coverage.flags,
+  };
+}
+
+/** A fall needs no price history, so an asset that node.json leaves out falls too. It sells as in the thin case of `assess`. */
+function completePool(book: PoolBook, config: Assumptions, depthsUsd: readonly number[]): Pool {
+  const held = usedBy(book.loans, ["collateral"]);
+  const unnamed = book.assets.filter(({ asset }) => config.assets[asset] === undefined);
+
+  const added = unnamed.map((one) => {
+    const terms = { depthUsd: THIN_DEPTH_USD, soldIn: [], ...(!looksLikeDollar(one) && { feed: one.asset }) };
+    return [one.asset, terms] as const;
+  });
+  const assets = { ...config.assets, ...Object.fromEntries(added) };
+  const depths = book.assets.map((one, place) =>
+    unnamed.includes(one) ? THIN_DEPTH_USD : (depthsUsd[place] ?? 0),
+  );
+
+  const names = unnamed
+    .filter((one) => held.has(book.assets.indexOf(one)))
+    .map(({ asset, symbol }) => symbol ?? asset);
+  const assumption = `This node's settings do not say how much of ${names.join(", ")} can be sold, so the figures assume ${usd(THIN_DEPTH_USD)} of each in an hour. With more buyers, less would be lost.`;
+  const doubts = [...(book.doubts ?? []), ...(names.length > 0 ? [assumption] : [])];
+
+  // Linked assets fall together here, so it does not matter which of them is the base.
+  return toPool({ ...book, doubts }, { ...config, assets }, depths, () => 0);
+}
+
+function describeCollateral(all: readonly Loan[], place: number): CollateralFigures {
+  const loans = all.filter(({ collateral }) => collateral.some(({ asset }) => asset === place));
+  const findShare = ({ collateral }: Loan): number =>
+    usdIn(collateral.filter(({ asset }) => asset === place)) / usdIn(collateral) || 0;
+
+  const groups = Map.groupBy(loans, (loan) => {
+    const fallBps = findLiquidatingFall(loan, place);
+    return DISTANCES_BPS.find((upToBps) => upToBps === null || fallBps < upToBps);
+  });
+
+  return {
+    backedUsd: sumUsd(loans, (loan) => ownDebtOf(loan) * findShare(loan)),
+    distances: DISTANCES_BPS.map((upToBps) => {
+      const group = groups.get(upToBps) ?? [];
+      return { upToBps, loans: group.length, debtUsd: sumUsd(group, ownDebtOf) };
+    }),
+  };
+}
+
+/** In bps. It is negative if the loan is liquidatable already, and infinite if a fall of this asset makes it healthier. */
+function findLiquidatingFall({ collateral, debt }: Loan, place: number): number {
+  const findMargin = (counts: (balance: { readonly asset: number }) => boolean): number =>
+    collateral.filter(counts).reduce((sum, held) => sum + held.usd * held.threshold, 0) -
+    usdIn(debt.filter(counts));
+
+  const marginUsd = findMargin(() => true);
+  if (marginUsd < 0) return -1;
+
+  const exposedUsd = findMargin(({ asset }) => asset === place);
+  return exposedUsd > 0 ? (100_00 * marginUsd) / exposedUsd : Infinity;
+}

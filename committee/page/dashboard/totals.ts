@@ -1,0 +1,86 @@
+import { MarketError } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import type { PoolConfig } from "../../config.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { ask } from "../../pool/gauge.ts";
+import type { Listing } from "../../pool/protocol.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
+import { readSymbol } from "../../pool/symbols.ts";
+import type { PriceHistories } from "./prices.ts";
+import type { ReserveState, Totals } from "./types.ts";
+
+export interface TotalsDeps {
+  readonly config: PoolConfig;
+  readonly prices: PriceHistories;
+  /** Whether the node has the asset's prices already, because the committee scores them. */
+  readonly isScored: (asset: Hex) => boolean;
+  /** Where a pool counts in the asset that it lends, only the reading of its loans gives that asset's price. NaN until then. */
+  readonly findUsd: (asset: Hex) => number;
+}
+
+const orNull = (value: number | null | undefined): number | null =>
+  value != null && Number.isFinite(value) ? value : null;
+
+/** An unknown part makes the sum unknown. */
+const sumKnown = (amounts: readonly (number | null)[]): number | null =>
+  orNull(amounts.reduce<number>((sum, amount) => sum + (amount ?? NaN), 0));
+
+/** What a pool holds and has lent of each asset. No loan is read for this. */
+export async function readTotals(deps: TotalsDeps, block: Block, at: PinnedReader): Promise<Totals> {
+  const { pool, protocol, assets } = deps.config;
+  const { list, countsInUsd, words } = PROTOCOLS[protocol];
+
+  const listings = await list(pool, at, Object.keys(assets) as Hex[]);
+  if (listings === null) throw new MarketError("CALL_FAILED", `${pool} is no ${words.title}.`, { pool });
+
+  const answers = await ask([listings.assets.flatMap(({ price }) => price.calls)], at);
+  const [lent] = listings.assets;
+  const usdPerUnit =
+    countsInUsd || lent === undefined ? 1 : deps.findUsd(lent.asset) / lent.price.read(answers);
+
+  const reserves = await Promise.all(
+    listings.assets.map((listing) =>
+      readReserve(deps, listing, listing.price.read(answers) * usdPerUnit || NaN, block, at),
+    ),
+  );
+
+  return {
+    suppliedUsd: sumKnown(reserves.map(({ suppliedUsd }) => suppliedUsd)),
+    borrowedUsd: sumKnown(reserves.map(({ borrowedUsd }) => borrowedUsd)),
+    reserves,
+  };
+}
+
+async function readReserve(
+  { config, prices, isScored }: TotalsDeps,
+  { asset, symbol, feed }: Listing,
+  priceUsd: number,
+  block: Block,
+  at: PinnedReader,
+): Promise<ReserveState> {
+  const feeds = [feed ?? [], config.assets[asset]?.feed ?? []].flat();
+  const [name, usage, changeBps] = await Promise.all([
+    symbol ?? readSymbol(asset, at),
+    PROTOCOLS[config.protocol].readUsage?.(config.pool, asset, at).catch(passOverContractError),
+    isScored(asset) ? null : prices.readChange({ asset, feeds, priceUsd }, block, at),
+  ]);
+
+  const toUsd = (tokens = NaN): number | null => (tokens === 0 ? 0 : orNull(Math.round(tokens * priceUsd)));
+
+  return {
+    asset,
+    name: name ?? asset,
+    priceUsd: orNull(priceUsd),
+    changeBps,
+    suppliedUsd: toUsd(usage?.supplied),
+    borrowedUsd: toUsd(usage?.borrowed),
+    ltvBps: orNull(usage?.ltvBps),
+    caps: usage?.caps ?? null,
+  };
+}
+
+/** One broken reserve leaves the others readable. */
+function passOverContractError(error: unknown): null {
+  if (error instanceof MarketError) return null;
+  throw error;
+}

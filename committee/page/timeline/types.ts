@@ -1,0 +1,53 @@
+import type { Hex } from "../../lib/hex.ts";
+
+/** What GET /api/timeline answers. Times are unix seconds, and addresses are in lower case. */
+export interface TimelineState {
+  /** The newest first. */
+  readonly entries: readonly TimelineEntry[];
+  /** Set if older entries match too: the value of `before` that gives them. */
+  readonly next?: string;
+  /** From when the timeline is complete; null while it is behind the chain. */
+  readonly completeSince: number | null;
+  /** All that are in force, whatever the filter. Null if they could not be read. */
+  readonly restrictions: readonly Restriction[] | null;
+}
+
+export interface NamedAsset {
+  readonly asset: Hex;
+  /** Anybody's text. */
+  readonly name: string;
+}
+
+export interface TimelineEntry {
+  readonly id: string;
+  readonly time: number;
+  readonly block: number;
+  /** Null for an alert that sent no transaction. */
+  readonly txHash: Hex | null;
+  readonly kind: "ltv" | "cap" | "rung" | "tripwire" | "repayment" | "cancellation" | "setting";
+  /** `admin` is whoever else may change the pool, if no vote is known to have done it. */
+  readonly by: "steward" | "guardian" | "caps" | "tripwire" | "keeper" | "canceller" | "dao" | "admin";
+  readonly pool: Hex | null;
+  readonly assets: readonly NamedAsset[];
+  /** Short sentences, such as "Lowered the LTV of WETH from 80.0 % to 79.3 %." and "Its fall risk was 22.9 %." */
+  readonly action: string;
+  readonly reason: string;
+  /** Set on every entry that changed the LTV of its one asset. The former value is null if it is not known. */
+  readonly ltv?: { readonly fromBps: number | null; readonly toBps: number };
+}
+
+export interface Restriction extends NamedAsset {
+  readonly pool: Hex;
+  readonly kind: "paused" | "frozen" | "ltv-zero" | "borrowing-off" | "lowered-ltv" | "lowered-cap" | "other";
+  /** A few words, such as "wstETH is frozen" or "WETH's LTV is cut from 80.0 % to 78.7 %". */
+  readonly title: string;
+  /** Null if it began before the timeline does. */
+  readonly cause: TimelineEntry | null;
+  readonly ending: {
+    /** One short sentence, such as "Only a vote of the DAO ends it, and none is under way." */
+    readonly sentence: string;
+    readonly calls: readonly string[];
+    /** A proposal under way that would end it. */
+    readonly vote?: { readonly marketId: Hex; readonly title: string };
+  };
+}
