@@ -37,7 +37,7 @@ export const BUNDLE_OPTIONS = {
   outdir: APP,
   bundle: true,
   format: "esm",
-  // Charts, "My loan" and the file for a Safe are loaded when they are first needed.
+  // Charts, all tabs but Votes, and the file for a Safe are loaded when they are first needed.
   splitting: true,
   minify: true,
   write: false,

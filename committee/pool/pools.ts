@@ -104,7 +104,7 @@ export function createPoolReaders(deps: PoolReaderDeps): readonly PoolReader[] {
 
 const UNREAD = "A pool could not be read.";
 
-type ReadingDeps = Omit<PoolReaderDeps, "config"> & {
+type ReadingDeps = Pick<PoolReaderDeps, "rpc" | "store" | "log"> & {
   readonly config: { readonly chain: { readonly multicall: Hex } };
 };
 

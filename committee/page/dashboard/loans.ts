@@ -1,11 +1,11 @@
 import { setImmediate } from "node:timers/promises";
 import type { PoolConfig } from "../../config.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { usd } from "../../lib/words.ts";
 import { THIN_DEPTH_USD } from "../../pool/depth.ts";
-import { looksLikeDollar } from "../../pool/dollar.ts";
 import { badDebtOf, healthOf, usdIn, usedBy } from "../../pool/loan.ts";
 import type { Loan } from "../../pool/loan.ts";
-import type { PoolBook } from "../../pool/reader.ts";
+import type { PoolBook, Priced } from "../../pool/reader.ts";
 import { toPool } from "../../scoring/scores/pool/configured.ts";
 import { coverageOf, gapsOf, valuedLoansOf } from "../../scoring/scores/pool/coverage.ts";
 import { ownDebtOf } from "../../scoring/scores/pool/forecast.ts";
@@ -61,28 +61,28 @@ export async function summarizeLoans(
   };
 }
 
-/** A fall needs no price history, so an asset that node.json leaves out falls too. It sells as in the thin case of `assess`. */
+/**
+ * A fall needs no price history, so an asset without a feed in node.json falls too. One without a depth sells as in the thin
+ * case of `assess`.
+ */
 function completePool(book: PoolBook, config: Assumptions, depthsUsd: readonly number[]): Pool {
-  const held = usedBy(book.loans, ["collateral"]);
-  const unnamed = book.assets.filter(({ asset }) => config.assets[asset] === undefined);
-
-  const added = unnamed.map((one) => {
-    const terms = { depthUsd: THIN_DEPTH_USD, soldIn: [], ...(!looksLikeDollar(one) && { feed: one.asset }) };
-    return [one.asset, terms] as const;
-  });
-  const assets = { ...config.assets, ...Object.fromEntries(added) };
+  const lacksDepth = ({ asset }: Priced): boolean => !config.assets[asset]?.depthUsd;
   const depths = book.assets.map((one, place) =>
-    unnamed.includes(one) ? THIN_DEPTH_USD : (depthsUsd[place] ?? 0),
+    lacksDepth(one) ? THIN_DEPTH_USD : (depthsUsd[place] ?? 0),
+  );
+  const assets = book.assets.map(
+    ({ asset }) => [asset, { feed: asset, depthUsd: 0, soldIn: [] as Hex[] }] as const,
   );
 
-  const names = unnamed
-    .filter((one) => held.has(book.assets.indexOf(one)))
+  const held = usedBy(book.loans, ["collateral"]);
+  const names = book.assets
+    .filter((one, place) => lacksDepth(one) && held.has(place))
     .map(({ asset, symbol }) => symbol ?? asset);
-  const assumption = `This node's settings do not say how much of ${names.join(", ")} can be sold, so the figures assume ${usd(THIN_DEPTH_USD)} of each in an hour. With more buyers, less would be lost.`;
+  const assumption = `This node's settings do not say how much of ${names.join(", ")} can be sold, so the figures assume ${usd(THIN_DEPTH_USD)} of each in an hour.`;
   const doubts = [...(book.doubts ?? []), ...(names.length > 0 ? [assumption] : [])];
 
-  // Linked assets fall together here, so it does not matter which of them is the base.
-  return toPool({ ...book, doubts }, { ...config, assets }, depths, () => 0);
+  // Each asset stands for a price series of its own, because links do not matter when all fall together.
+  return toPool({ ...book, doubts }, { ...config, assets: Object.fromEntries(assets) }, depths, () => 0);
 }
 
 function describeCollateral(all: readonly Loan[], place: number): CollateralFigures {

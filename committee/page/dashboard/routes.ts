@@ -2,6 +2,7 @@ import { id } from "ethers";
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Config, PoolConfig } from "../../config.ts";
+import { feedsSchema } from "../../config/sections.ts";
 import { messageOf } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -24,9 +25,10 @@ import type { DashboardState, PoolOverview, Trend } from "./types.ts";
 export interface DashboardDeps extends Pick<ChainDeps, "rpc" | "log"> {
   readonly config: Pick<Config, "pools"> & {
     readonly chain: { readonly multicall: Hex };
-    readonly feeds: FeedSettings;
+    readonly feeds?: FeedSettings;
   };
-  readonly store: BorrowerStore;
+  /** Without it, each start searches for the borrowers anew. */
+  readonly store?: BorrowerStore;
   readonly clock: { now(): number };
 }
 
@@ -44,6 +46,7 @@ export interface Dashboard {
   readonly close: () => Promise<void>;
 }
 
+const USUAL_FEEDS = feedsSchema.pick({ staleAfterSeconds: true, staleAfterSecondsOf: true }).parse({});
 const HEAD_MS = 15_000;
 const TREND_HOURS = 72;
 const HOUR_S = 3_600;
@@ -91,7 +94,7 @@ function toTrend(past: Past, head: Block): Trend {
 
 function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | undefined) {
   const { pool, protocol } = config;
-  const prices = new PriceHistories(deps.config.feeds);
+  const prices = new PriceHistories(deps.config.feeds ?? USUAL_FEEDS);
   const readBook = openPoolReading(config, { ...deps, store: separateStore(deps.store) });
   let priced: readonly Priced[] = [];
 
@@ -146,13 +149,15 @@ function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | un
  * The page keeps its own book, so that a visitor can neither delay a round nor change what the node signs. It begins with a
  * copy of the rounds' book if there is one, which saves a second search for borrowers.
  */
-function separateStore(store: BorrowerStore): BorrowerStore {
+function separateStore(store: BorrowerStore | undefined): BorrowerStore {
   const toKey = (pool: Hex): Hex => id(`page of ${pool}`) as Hex;
   /** Decided at the first entry, because the entries of a book belong together. */
   let isCopying: boolean | undefined;
 
   return {
     borrowersOf: (pool) => {
+      if (store === undefined) return null;
+
       const own = store.borrowersOf(toKey(pool));
       const original = own === null && isCopying !== false ? store.borrowersOf(pool) : null;
 
@@ -162,10 +167,10 @@ function separateStore(store: BorrowerStore): BorrowerStore {
       return own ?? original;
     },
     saveBorrowers: (pool, accounts, upTo) => {
-      store.saveBorrowers(toKey(pool), accounts, upTo);
+      store?.saveBorrowers(toKey(pool), accounts, upTo);
     },
     forgetAccounts: (pool) => {
-      store.forgetAccounts(toKey(pool));
+      store?.forgetAccounts(toKey(pool));
     },
   };
 }

@@ -33,6 +33,7 @@ export function toPool(
       hasPrice: one.price !== 0n,
       follows: feed ?? (isDollar ? DOLLAR : null),
       ...(pricedBy === undefined ? {} : { pricedBy }),
+      ...(feed !== undefined && looksLikeDollar(one) && { isStablecoin: true }),
       depthUsd: depthsUsd[i] ?? 0,
     };
   });

@@ -73,7 +73,7 @@ function pathsOf(...[outlooks, followed, seed]: Parameters<typeof drawPaths>): r
   return paths;
 }
 
-type Column = Pick<PoolAsset, "follows" | "pricedBy">;
+type Column = Pick<PoolAsset, "follows" | "pricedBy" | "isStablecoin">;
 
 /** The pool as a simulation takes it. A path has a column for each asset, and one more for each oracle that follows a rate. */
 function toBook(
@@ -82,12 +82,12 @@ function toBook(
 ): { book: LoanBook; columns: readonly Column[] } {
   const { assets, calls, gasUsd } = pool;
   const columns = assets.map((asset, i): Column => (gaps[i] === null ? asset : { follows: null }));
-  const own = assets.map(({ depthUsd, pricedBy, follows }, i) => {
+  const own = assets.map(({ depthUsd, pricedBy, follows, isStablecoin }, i) => {
     if (gaps[i] !== null) return { depthUsd, gasUsd, isUnknown: true };
     return {
       depthUsd,
       gasUsd,
-      ...(pricedBy === "rate" ? { oracleColumn: columns.push({ follows }) - 1 } : {}),
+      ...(pricedBy === "rate" ? { oracleColumn: columns.push({ follows, isStablecoin }) - 1 } : {}),
     };
   });
   const selling = columns.map((_, i) => own[i] ?? { depthUsd: 0, gasUsd });
@@ -114,7 +114,9 @@ export function fallsOf(pool: Pool, fallsBps = FALLS_BPS, discountsBps = DISCOUN
     .filter((i) => columns[i]?.pricedBy !== undefined && (backedUsd[i] ?? 0) > least)
     .sort((a, b) => (backedUsd[b] ?? 0) - (backedUsd[a] ?? 0))
     .slice(0, MOST_LINKED);
-  const together = columns.map(({ follows }) => follows !== null && follows !== DOLLAR);
+  const together = columns.map(
+    ({ follows, isStablecoin }) => follows !== null && follows !== DOLLAR && !isStablecoin,
+  );
   return fallTable(book, [
     ...fallsBps.map((fallBps) => ({ fallBps, falling: together })),
     ...linked.flatMap((i) => {

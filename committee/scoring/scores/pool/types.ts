@@ -14,6 +14,8 @@ export interface PoolAsset {
    * that discount if it follows the market, and does not if it follows a rate.
    */
   readonly pricedBy?: "market" | "rate";
+  /** Set for a dollar stablecoin that has a price series. It keeps its price when all others fall together. */
+  readonly isStablecoin?: true | undefined;
   /** USD that can be sold within an hour at two per cent of slippage. */
   readonly depthUsd: number;
 }
