@@ -19,7 +19,7 @@ export const FOUNDER = ROOT.deriveChild(21);
 export const KEEPER = ROOT.deriveChild(22);
 /** Proposes the drain. */
 export const ATTACKER = ROOT.deriveChild(23);
-/** Proposes the harmless change, and has the pool's other loan. */
+/** Proposes the harmless change, and has a loan. */
 export const DELEGATE = ROOT.deriveChild(24);
 /** Members of the DAO who have voted already. */
 export const VOTERS = [25, 26, 27, 28, 29, 30].map((index) => ROOT.deriveChild(index));

@@ -7,6 +7,7 @@ import { COLLATERALS } from "../simulation/price-path.ts";
 import type { Collateral } from "../simulation/price-path.ts";
 import { readAction } from "./actions.ts";
 import type { Action } from "./actions.ts";
+import { liquidateBook } from "./book.ts";
 import type { Contracts } from "./dao.ts";
 import { awaitFollowUp, awaitKeeping } from "./ledger.ts";
 import { restartNode } from "./nodes.ts";
@@ -261,7 +262,12 @@ export class Controls {
     await awaitFollowUp(nodes, this.#pricedAt);
     if (this.#isLedgerBehind()) await awaitKeeping(nodes, await this.reachHalfHour());
 
-    const time = await chain.holdHead(() => market.pass(contracts.deployment.chain.provider, until));
+    const time = await chain.holdHead(async () => {
+      const pricedAt = await market.pass(contracts.deployment.chain.provider, until);
+      await liquidateBook(contracts);
+
+      return pricedAt;
+    });
 
     await this.#mine();
     await this.awaitRound(time);

@@ -1,5 +1,5 @@
 import { MaxUint256, parseEther, parseUnits, toQuantity } from "ethers";
-import type { HDNodeWallet } from "ethers";
+import type { HDNodeWallet, Signer } from "ethers";
 import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import type { OpenDeployment } from "../deploy/open.ts";
@@ -71,13 +71,7 @@ export async function connectContracts({ connection: { ethers } }: LocalChain, d
 
 export type Contracts = Awaited<ReturnType<typeof connectContracts>>;
 
-async function supply(
-  { pool, tokenOf, signerOf }: Contracts,
-  who: HDNodeWallet,
-  symbol: string,
-  whole: number,
-) {
-  const signer = await signerOf(who);
+export async function supply({ pool, tokenOf }: Contracts, signer: Signer, symbol: string, whole: number) {
   const token = (await tokenOf(symbol)).connect(signer);
   const amount = parseUnits(String(whole), await token.decimals());
 
@@ -87,28 +81,34 @@ async function supply(
 }
 
 /** Borrows as much USDC as leaves the loan this health. */
-async function borrow({ pool, tokenOf, signerOf }: Contracts, who: HDNodeWallet, health: number) {
+export async function borrow({ pool, tokenOf }: Contracts, who: Signer, health: number) {
   const { totalCollateralBase, currentLiquidationThreshold } = await pool.getUserAccountData(who);
   const usd = ((Number(totalCollateralBase) / 1e8) * Number(currentLiquidationThreshold)) / 1e4 / health;
 
   const amount = parseUnits(usd.toFixed(0), 6);
-  await pool.connect(await signerOf(who)).borrow(await tokenOf("USDC"), amount, VARIABLE_RATE, 0, who);
+  await pool.connect(who).borrow(await tokenOf("USDC"), amount, VARIABLE_RATE, 0, who);
 }
 
 /** Fills the pool, and opens two loans. The visitor's has the terms of protection that the page would offer. */
 export async function openLoans(contracts: Contracts, now: number): Promise<void> {
-  for (const symbol of ["USDC", "DAI"]) await supply(contracts, MARKET_MAKER, symbol, 2_000_000);
-
-  await supply(contracts, DELEGATE, "WBTC", 2);
-  await borrow(contracts, DELEGATE, 1.8);
-  await supply(contracts, VISITOR, "WETH", 20);
-  await borrow(contracts, VISITOR, VISITOR_HEALTH);
-
   const { pool, deleverager, tokenOf, tokenAt, signerOf } = contracts;
+  const maker = await signerOf(MARKET_MAKER);
+  await supply(contracts, maker, "USDC", 5_000_000);
+  await supply(contracts, maker, "DAI", 2_000_000);
+
+  const delegate = await signerOf(DELEGATE);
+  await supply(contracts, delegate, "WBTC", 2);
+  await borrow(contracts, delegate, 1.8);
+
+  const visitor = await signerOf(VISITOR);
+  await supply(contracts, visitor, "WETH", 20);
+  await borrow(contracts, visitor, VISITOR_HEALTH);
+  // The visitor keeps some, to add when the loan is in danger.
+  await (await tokenOf("WETH")).mint(visitor, parseEther("10"));
+
   const bounds = suggestBounds({ health: VISITOR_HEALTH, bonus: 1.05, followsScore: true });
   if (bounds === null) throw new RangeError("The visitor's loan is too tight to be protected.");
 
-  const visitor = await signerOf(VISITOR);
   const weth = await tokenOf("WETH");
   const terms = {
     collaterals: [weth],

@@ -26,6 +26,31 @@ const LOG_FILE = "setup.log";
  */
 const LOWEST_BAND_BPS = 5_00;
 
+/** What can be sold of each collateral before its price falls by two per cent. */
+export const DEPTH_USD = 5_000_000;
+
+/** The committee also scores the chance that the pool loses 0.1 % of its loans. The guardian stops borrowing from 5 % on. */
+const POOL_SCORE = {
+  lossBps: 10,
+  allCollateral: true,
+  guardian: {
+    budget: 2,
+    budgetPeriod: 7 * 86_400,
+    silence: 30 * 86_400,
+    emergency: null,
+    rungs: {
+      borrowOff: { enterBps: 5_00, exitBps: 1_00, dwell: 2, minContributors: 3 },
+      ltvZero: null,
+      freeze: null,
+      pause: null,
+    },
+  },
+};
+
+/** In whole tokens. The steward sets the cap of LINK. */
+const SUPPLY_CAPS = { WETH: 1_000, wstETH: 800, WBTC: 40, USDC: 10_000_000 };
+const USDC_BORROW_CAP = 4_500_000;
+
 const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
 
 export interface Site {
@@ -74,7 +99,7 @@ interface Additions {
   readonly secondFeeds: Readonly<Record<string, string>>;
 }
 
-/** Edits the parameters as a user would, adding a governor and second prices, and carries them out with `deploy`. */
+/** Edits the parameters as a user would, adding a governor, a pool score and second prices, and carries them out with `deploy`. */
 export async function deploySuite(
   site: Site,
   market: TestMarket,
@@ -82,6 +107,7 @@ export async function deploySuite(
 ): Promise<OpenDeployment> {
   await editParameters(market, additions);
   await mintBonds(site, market);
+  await setCaps(site, market);
 
   const key = writeKey("founder", FOUNDER);
   await runCommand(site, "deploy", "--parameters", PARAMETERS_FILE, "--key", key, "--send");
@@ -99,7 +125,12 @@ async function editParameters(
     readonly timelock: object;
   };
   for (const [symbol, feed] of Object.entries(secondFeeds))
-    file.reserves[symbol] = { ...file.reserves[symbol], secondPrices: { feeds: [feed] } };
+    file.reserves[symbol] = {
+      depthUsd: DEPTH_USD,
+      depthSource: "The local Uniswap pools",
+      ...file.reserves[symbol],
+      secondPrices: { feeds: [feed] },
+    };
   for (const policy of Object.values(file.steward))
     policy.bands = policy.bands.filter(({ enterBps }) => enterBps >= LOWEST_BAND_BPS);
 
@@ -108,11 +139,33 @@ async function editParameters(
   const edited = {
     ...file,
     governance,
+    pool: POOL_SCORE,
     ledger: rateEveryRound(parameters.ledger),
     timelock: { ...file.timelock, proposers: [] },
     brake: undefined,
   };
   writeFileSync(PARAMETERS_FILE, `${JSON.stringify(edited, null, 2)}\n`);
+}
+
+async function setCaps(
+  {
+    chain: {
+      connection: { ethers },
+    },
+  }: Site,
+  { addressesProvider, tokens }: TestMarket,
+): Promise<void> {
+  const provider = await ethers.getContractAt("PoolAddressesProvider", addressesProvider ?? "");
+  const founder = await ethers.getSigner(FOUNDER.address);
+  const configurator = await ethers.getContractAt(
+    "PoolConfiguratorInstance",
+    await provider.getPoolConfigurator(),
+    founder,
+  );
+
+  for (const [symbol, cap] of Object.entries(SUPPLY_CAPS))
+    await configurator.setSupplyCap(tokens[symbol] ?? "", cap);
+  await configurator.setBorrowCap(tokens["USDC"] ?? "", USDC_BORROW_CAP);
 }
 
 export async function mintBonds(

@@ -9,6 +9,7 @@ import type { LocalChain } from "../demo/stage/chain.ts";
 import { addressOf } from "../deploy/plan.ts";
 import { say } from "../deploy/stages.ts";
 import { DEVELOPER, VISITOR } from "./accounts.ts";
+import { openBook } from "./book.ts";
 import { Controls } from "./controls.ts";
 import { VISITOR_VOTES, connectContracts, createVotes, openLoans, openVotes } from "./dao.ts";
 import type { Contracts } from "./dao.ts";
@@ -110,11 +111,12 @@ async function prepareChain(site: Site) {
   const deployment = await deploySuite(site, pool, { token, secondFeeds: market.secondFeeds });
   const contracts = await connectContracts(chain, deployment);
 
-  say("Opening two loans and two votes, and taking the candidate models into shadow.");
+  say("Opening the loans and two votes, and taking the candidate models into shadow.");
   await market.pass(deployment.chain.provider, Date.now() / 1_000);
   await beginEpoch(chain, deployment);
   await shadowCandidates(chain, deployment);
   await openLoans(contracts, await chain.now());
+  await openBook(chain, contracts, market);
   return { members, contracts, market, time: await openVotes(contracts, market) };
 }
 

@@ -10,10 +10,9 @@ import { calmHour } from "../deploy/test-prices.ts";
 import { ASSETS, byCollateral } from "../simulation/price-path.ts";
 import type { Asset } from "../simulation/price-path.ts";
 import { MARKET_MAKER } from "./accounts.ts";
+import { DEPTH_USD } from "./deployment.ts";
 import type { TestMarket } from "./deployment.ts";
 
-/** What can be sold of each collateral before its price falls by two per cent. */
-const DEPTH_USD = 5_000_000;
 /** Calm hours move half as much as the test pool's history. So the scores begin low, and a fall has room to raise them. */
 export const QUIET = 0.5;
 /** A calm hour closes this share of the way back to a price's level, so that skipping a week liquidates nobody. */
