@@ -223,6 +223,36 @@ export const cancellerAbi = new Abi([
   "function roleSource() view returns (address)",
 ]);
 
+export const cancellationAbi = new Abi([
+  "event ProposalCancelled(uint256 indexed proposalId, bytes32 operationId, uint256 votes, uint256 quorumRequired)",
+]);
+
+export const stewardPolicyAbi = new Abi([
+  "event PolicyDisabled(bytes32 indexed marketId)",
+  "event PolicySet(bytes32 indexed marketId, (address adapter, address target, address asset, uint16 minGap, uint16 maxSpreadToLoosen, uint8 minContributorsToLoosen, uint8 dwell, uint32 loosenExpiry, (uint32 notice, uint32 expiry, uint32 liquidationGrace) ramp, (uint8 fromBand, uint256 followed, uint256 left) eModes, (uint128 anchor, uint16 drift, uint16 tightenStep, uint16 tightenBudget, uint16 loosenStep, uint32 tightenDelay, uint32 budgetPeriod, uint32 loosenDelay)[4] rules, (uint16 enter, uint16 exit, uint128[4] targets)[] bands) policy)",
+]);
+
+export const guardianPolicyAbi = new Abi([
+  "event PolicyDisabled(bytes32 indexed marketId)",
+  "event PolicySet(bytes32 indexed marketId, (address adapter, address target, address asset, uint8 budget, uint32 budgetPeriod, uint32 silence, (uint8 ceiling, uint8 signers, uint8 operators, uint8 budget, uint32 validity) emergency, (uint16 enter, uint16 exit, uint8 dwell, uint8 minContributors)[4] rungs) policy)",
+]);
+
+export const capsPolicyAbi = new Abi([
+  "event PolicyDisabled(bytes32 indexed marketId)",
+  "event PolicySet(bytes32 indexed marketId, (address adapter, address target, address asset, (uint128 ceiling, uint128 minRoom, uint16 roomBps, uint16 refillBps, uint32 refillPeriod) supply, (uint128 ceiling, uint128 minRoom, uint16 roomBps, uint16 refillBps, uint32 refillPeriod) borrow, (bytes32 marketId, uint16 calm, uint16 alarm, uint16 leastShare, uint16 silentShare) score) policy)",
+]);
+
+export const deleveragerPolicyAbi = new Abi([
+  "event AssetDisabled(address indexed asset)",
+  "event PolicySet(address indexed asset, (bytes32 marketId, uint16 calm, uint16 alarm) policy)",
+]);
+
+export const collateralAdapterAbi = new Abi([
+  "function collateralState(address target, address asset) view returns (((uint16 ltvBps, uint16 liquidationThresholdBps, uint128 supplyCap, uint128 borrowCap) parameters, uint16 liquidationBonusBps, bool held))",
+]);
+
+export const successorAbi = new Abi(["function predecessor() view returns (address)"]);
+
 export const seatAbi = new Abi(["function isHeld() view returns (bool)"]);
 
 export const successionsAbi = new Abi([

@@ -1,4 +1,5 @@
 import type { Outbox } from "../alerts/outbox.ts";
+import { recordAlerts } from "../page/timeline/alerts.ts";
 import type { WatchedVotes } from "../page/types.ts";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
@@ -56,14 +57,20 @@ export function openTripwires(deps: ChainDeps, node: NodeView, openActor?: OpenA
   const tripwires = assembleTripwires(deps, openActor);
   if (tripwires === null) return null;
 
+  // The page's timeline needs each alert, also if nobody visits while it lasts.
+  const record = (): void => {
+    if (deps.config.page !== undefined) recordAlerts(deps, tripwires.state);
+  };
+
   node.running.tripwires = tripwires;
   return {
     onHead: (head) => {
       tripwires.onHead(head);
+      record();
     },
     checks: () => [tripwires.check],
     status: () => ({ tripwires: tripwires.state }),
-    close: () => tripwires.close(),
+    close: () => tripwires.close().then(record),
   };
 }
 

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
+import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { messageOf } from "../lib/errors.ts";
@@ -9,8 +10,9 @@ import type { StatusServer } from "../lib/http-server.ts";
 import { redact } from "../lib/secrets.ts";
 import { bundlePage } from "./bundle.ts";
 import type { Shows } from "./bundle.ts";
+import { CsvDownload, QueryError } from "./replies.ts";
 
-/** Answers a path below /api/ with an object for JSON, or with null while there is nothing to say. */
+/** Answers a path below /api/ with an object for JSON, with a download, or with null while there is nothing to say. */
 export type Route = (query: URLSearchParams) => Promise<object | null>;
 
 export interface PageInput {
@@ -68,7 +70,7 @@ export async function startPage({ listen, shows, routes, onClose }: PageInput): 
     packing.catch(() => kept.delete(path));
     return packing;
   };
-  const find = async ({ method, url = "/" }: IncomingMessage): Promise<Answer> => {
+  const find = async ({ method, url = "/" }: IncomingMessage): Promise<Answer | CsvDownload> => {
     if (method !== "GET" && method !== "HEAD") return refusal(405, "This page is only read: use GET.");
     const { pathname: path, searchParams } = new URL(url, "http://page");
     const file = files.get(path);
@@ -80,6 +82,7 @@ export async function startPage({ listen, shows, routes, onClose }: PageInput): 
     if (route === undefined) return refusal(404, "There is no such page here.");
     const answer = await route(searchParams);
     if (answer === null) return refusal(503, "This node is still reading the chain: ask again in a minute.");
+    if (answer instanceof CsvDownload) return answer;
     const bytes = Buffer.from(redact(JSON.stringify(answer)));
     const known = await kept.get(path);
     const isNews = known === undefined || !bytes.equals(known.plain);
@@ -87,14 +90,32 @@ export async function startPage({ listen, shows, routes, onClose }: PageInput): 
   };
   const server = await openServer(listen, { name: "page", key: "page.listen" }, (request, response) => {
     find(request)
-      .catch((error: unknown) => refusal(503, messageOf(error)))
-      .then((found) => {
-        send(request, response, found);
+      .catch((error: unknown) => refusal(error instanceof QueryError ? 400 : 503, messageOf(error)))
+      .then(async (found) => {
+        if (found instanceof CsvDownload) await sendCsv(request, response, found);
+        else send(request, response, found);
       })
       .catch(() => response.destroy());
   });
 
   return { ...server, close: () => server.close().then(onClose) };
+}
+
+async function sendCsv(
+  { method }: IncomingMessage,
+  response: ServerResponse,
+  { name, parts }: CsvDownload,
+): Promise<void> {
+  response.writeHead(200, {
+    "content-type": "text/csv; charset=utf-8",
+    "content-disposition": `attachment; filename="${name}"`,
+    "cache-control": "no-cache",
+    "x-content-type-options": "nosniff",
+    "access-control-allow-origin": "*",
+  });
+
+  if (method === "HEAD") response.end();
+  else await pipeline(parts, response);
 }
 
 function send(

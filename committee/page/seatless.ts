@@ -4,6 +4,7 @@ import { createLoanRoute } from "./borrower/answers.ts";
 import type { LoanRouteDeps } from "./borrower/answers.ts";
 import { UNJUDGED } from "./borrower/loans.ts";
 import type { DashboardDeps } from "./dashboard/routes.ts";
+import type { TimelineDeps } from "./timeline/routes.ts";
 import type { PageState, WatchedVotes } from "./types.ts";
 
 /** What the page shows of a node without a seat on a committee. */
@@ -22,22 +23,38 @@ const LONGEST_MS = 15_000;
 const HEAD_MS = 2_000;
 
 /** Serves Markets, "My loan", the votes and the tripwires' alerts; null where the configuration asks for no page. */
-export async function openSeatlessPage(deps: SeatlessPageDeps & DashboardDeps): Promise<StatusServer | null> {
+export async function openSeatlessPage(
+  deps: SeatlessPageDeps & DashboardDeps & Pick<TimelineDeps, "config" | "store">,
+): Promise<StatusServer | null> {
   const { page } = deps.config;
   if (page === undefined) return null;
 
   // The bundler is loaded only where there is a page.
   const { startPage } = await import("./listener.ts");
   const { openDashboard } = await import("./dashboard/routes.ts");
+  const { openTimeline } = await import("./timeline/routes.ts");
 
   const dashboard = openDashboard(deps);
+  const timeline = openTimeline({
+    ...deps,
+    listMarkets: () => [],
+    readVotes: () => Promise.resolve(deps.watched?.()?.votes ?? []),
+  });
   const routes = {
+    ...timeline.routes,
     ...dashboard.routes,
     "/api/state": createSeatlessStateReader(deps),
     "/api/loan": createLoanRoute(deps, { read: () => Promise.resolve({}), createJudge: () => UNJUDGED }),
   };
 
-  return startPage({ listen: page.listen, shows: "node", routes, onClose: dashboard.close });
+  return startPage({
+    listen: page.listen,
+    shows: "node",
+    routes,
+    onClose: async () => {
+      await Promise.all([dashboard.close(), timeline.close()]);
+    },
+  });
 }
 
 export function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {

@@ -42,6 +42,7 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
   if (page === undefined) return null;
   // The bundler is loaded only where there is a page.
   const { startPage } = await import("./listener.ts");
+  const { openTimeline } = await import("./timeline/routes.ts");
   const readPast = createPastReader(deps);
   const readState = createStateReader(deps, readPast);
   const dashboard = openDashboard(deps, {
@@ -52,7 +53,13 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
           kind === MARKET_KIND.Collateral && target === pool && subject === asset,
       ),
   });
+  const timeline = openTimeline({
+    ...deps,
+    listMarkets: () => deps.contexts.current?.roster.markets,
+    readVotes: async () => (await readState())?.votes ?? [],
+  });
   const routes = {
+    ...timeline.routes,
     ...dashboard.routes,
     "/api/state": readState,
     "/api/history": createHistoryReader(readPast),
@@ -60,7 +67,14 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
     "/api/loan": createBorrowerReader(deps, readState),
     "/api/grounds": createGroundsReader(deps),
   };
-  return startPage({ listen: page.listen, shows: "node", routes, onClose: dashboard.close });
+  return startPage({
+    listen: page.listen,
+    shows: "node",
+    routes,
+    onClose: async () => {
+      await Promise.all([dashboard.close(), timeline.close()]);
+    },
+  });
 }
 
 const LONGEST_MS = 15_000;

@@ -4,6 +4,7 @@ import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import type { Cash } from "./cash.ts";
+import type { Controls } from "./controls.ts";
 import type { Gauge } from "./gauge.ts";
 import type { CallRules } from "./liquidators.ts";
 import type { FindTerms } from "./probes.ts";
@@ -34,6 +35,8 @@ export interface Protocol {
   readonly findTerms?: FindTerms;
   /** Without it the tab Markets shows the supply, the debt and the caps as unknown. */
   readonly readUsage?: ReadUsage;
+  /** Without it the timeline lacks what admins change in the pool, and the restrictions are unknown. */
+  readonly controls?: Controls;
 }
 
 export interface ProtocolWords {

@@ -3,6 +3,8 @@ import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
 import { openDatabase, pack, toStoreError, unpack } from "./database.ts";
 import { PRUNED, ROUNDS_WITH_GROUNDS, pruneRounds, pruneSent } from "./pruning.ts";
+import { TimelineTables } from "./timeline.ts";
+import type { Indexed } from "./timeline.ts";
 
 /** One line of the record of what was signed. `observation` is kept as it was signed, for audits. */
 interface SigningClaim {
@@ -121,6 +123,7 @@ export function openSqliteStore(file: string) {
       });
     }
   };
+  let timeline: unknown;
   const keptRounds = (which: string, ...values: SQLInputValue[]): KeptRound[] =>
     rows(
       `SELECT round, observed_at AS observedAt, block_number AS blockNumber, block_hash AS blockHash,
@@ -317,6 +320,8 @@ export function openSqliteStore(file: string) {
     forgetAccounts(pool: Hex): void {
       rows("UPDATE borrowers SET account = NULL WHERE pool = ?", pool);
     },
+    openTimeline: <Entry extends Indexed>() =>
+      (timeline ??= new TimelineTables(rows, unsynced)) as TimelineTables<Entry>,
     /** Writes without changing anything, to find out whether the disk takes writes. */
     touch(): void {
       rows(

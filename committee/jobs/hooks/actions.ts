@@ -14,7 +14,7 @@ export interface HookAction {
 /** The asset of a market, and which of its two scores the market has. */
 export interface Subject {
   readonly name: string;
-  readonly kind: keyof typeof RISK_NAMES;
+  readonly kind: keyof typeof RISK_NAMES | undefined;
 }
 
 const ABIS = { steward: stewardAbi, guardian: guardianAbi, caps: capsAbi } as const;
@@ -33,7 +33,7 @@ export function actionOf(
   if (log === null || tell === undefined) return null;
   const marketId = lowerHex(String(log.args["marketId"]));
   const subject = subjectOf?.(marketId);
-  const risk = subject === undefined ? "risk" : RISK_NAMES[subject.kind];
+  const risk = subject?.kind === undefined ? "risk" : RISK_NAMES[subject.kind];
   const [what, why] = tell(log.args.toObject() as Arguments, subject?.name ?? marketId, risk);
   return { marketId, by, what, why };
 }

@@ -32,16 +32,17 @@ export interface TimelineEntry {
   /** Short sentences, such as "Lowered the LTV of WETH from 80.0 % to 79.3 %." and "Its fall risk was 22.9 %." */
   readonly action: string;
   readonly reason: string;
-  /** Set on every entry that changed the LTV of its one asset. The former value is null if it is not known. */
+  /** Set on every entry that changed the LTV of its first asset, unless the filter names another. The former value is null if it is not known. */
   readonly ltv?: { readonly fromBps: number | null; readonly toBps: number };
 }
 
+/** Where a whole pool is restricted, `asset` is the pool's address. */
 export interface Restriction extends NamedAsset {
   readonly pool: Hex;
   readonly kind: "paused" | "frozen" | "ltv-zero" | "borrowing-off" | "lowered-ltv" | "lowered-cap" | "other";
   /** A few words, such as "wstETH is frozen" or "WETH's LTV is cut from 80.0 % to 78.7 %". */
   readonly title: string;
-  /** Null if it began before the timeline does. */
+  /** Null if it began before the timeline does, and while `completeSince` is null. */
   readonly cause: TimelineEntry | null;
   readonly ending: {
     /** One short sentence, such as "Only a vote of the DAO ends it, and none is under way." */

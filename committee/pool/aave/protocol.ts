@@ -8,6 +8,7 @@ import { AAVE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "./abi.ts";
+import { aaveControls } from "./controls.ts";
 import { openAave } from "./loans.ts";
 import { findAaveTerms } from "./probes.ts";
 import { readAaveUsage } from "./usage.ts";
@@ -38,6 +39,7 @@ export const aave: Protocol = {
     })),
   findTerms: findAaveTerms,
   readUsage: readAaveUsage,
+  controls: aaveControls,
 };
 
 async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {

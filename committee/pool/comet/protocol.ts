@@ -8,6 +8,7 @@ import { FREE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { cometAbi } from "./abi.ts";
+import { cometControls } from "./controls.ts";
 import { openComet } from "./loans.ts";
 import { findCometTerms } from "./probes.ts";
 import { readCometUsage } from "./usage.ts";
@@ -39,6 +40,7 @@ export const comet: Protocol = {
     mapView(cometAbi.at(pool).isLiquidatable(borrower), (isDue) => ({ isDue, health: null })),
   findTerms: findCometTerms,
   readUsage: readCometUsage,
+  controls: cometControls,
 };
 
 async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {

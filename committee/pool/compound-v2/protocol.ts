@@ -15,6 +15,7 @@ import type { Health, Listing, Listings, Protocol, Shares, WriteOff } from "../p
 import { readSymbol } from "../symbols.ts";
 import { comptrollerAbi, marketAbi, oracleAbi, venusMarketAbi } from "./abi.ts";
 import { callsWith } from "./book.ts";
+import { compoundV2Controls } from "./controls.ts";
 import { openCompoundV2 } from "./loans.ts";
 import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
@@ -55,6 +56,7 @@ export const compoundV2: Protocol = {
   healthOf,
   findTerms: findCompoundV2Terms,
   readUsage: readCompoundV2Usage,
+  controls: compoundV2Controls,
 };
 
 /** Today's core pool and isolated pools of Venus. `compoundV2.findTerms` finds their terms too. */
@@ -83,6 +85,7 @@ export const venus: Protocol = {
   stopOf,
   healthOf,
   readUsage: readCompoundV2Usage,
+  controls: compoundV2Controls,
 };
 
 /** All freezes share the switches of borrowing, so those stay set while another asset is frozen. */

@@ -7,6 +7,7 @@ import { FREE_CALLS } from "../liquidators.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readCapped } from "./caps.ts";
+import { morphoControls } from "./controls.ts";
 import { bonusOf, openVault } from "./loans.ts";
 import { findExecutedRaise } from "./raises.ts";
 import { readVaultUsage } from "./usage.ts";
@@ -23,6 +24,7 @@ export const morpho: Protocol = {
   // Nobody can stop a market of Morpho Blue.
   stopOf: () => Promise.resolve("none"),
   readUsage: readVaultUsage,
+  controls: morphoControls,
 };
 
 /** A MetaMorpho vault lists every market that has a cap. */

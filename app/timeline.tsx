@@ -1,0 +1,155 @@
+import { useEffect, useState } from "preact/hooks";
+import type { NamedAsset, TimelineEntry, TimelineState } from "../committee/page/timeline/types.ts";
+import { ask, wordsOf } from "./feeds.ts";
+import { moment, withNames } from "./format.ts";
+import { TransactionLink } from "./transaction-link.tsx";
+
+const FIRST_ROWS = 10;
+const MORE_ROWS = 30;
+const MOST_ROWS = 1_000;
+const ANSWER_MS = 15_000;
+const POLL_MS = 10_000;
+
+const AUTHORS: Readonly<Record<TimelineEntry["by"], string>> = {
+  steward: "the steward",
+  guardian: "the guardian",
+  caps: "the trailing caps",
+  tripwire: "a tripwire",
+  keeper: "a keeper",
+  canceller: "the canceller",
+  dao: "the DAO",
+  admin: "an admin",
+};
+
+interface Props {
+  readonly chainId: number;
+  readonly assets: readonly NamedAsset[];
+  readonly fixed?: { readonly pool: string; readonly asset: string } | undefined;
+  /** The list is read again when it changes. */
+  readonly newestId?: string | undefined;
+}
+
+/** Every action with its time, reason and transaction, the newest first. */
+export function Timeline({ chainId, assets, fixed, newestId }: Props) {
+  const [chosen, setChosen] = useState("");
+  const names = new Map(assets.map(({ asset, name }) => [asset, name]));
+  const filter = fixed ? `pool=${fixed.pool}&asset=${fixed.asset}` : chosen && `asset=${chosen}`;
+
+  return (
+    <section class="panel timeline">
+      <h2>What was done</h2>
+      {fixed === undefined && names.size > 1 && (
+        <label>
+          Show
+          <select
+            value={chosen}
+            onChange={(event) => {
+              setChosen(event.currentTarget.value);
+            }}
+          >
+            <option value="">All assets</option>
+            {[...names].map(([asset, name]) => (
+              <option key={asset} value={asset}>
+                {withNames(name, {})}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <Entries key={filter} chainId={chainId} filter={filter} newestId={newestId} />
+    </section>
+  );
+}
+
+function Entries({
+  chainId,
+  filter,
+  newestId,
+}: Pick<Props, "chainId" | "newestId"> & { readonly filter: string }) {
+  const [limit, setLimit] = useState(FIRST_ROWS);
+  const { state, trouble } = useTimeline(`/api/timeline?limit=${limit}&${filter}`, newestId);
+  const hasOlder = state?.next !== undefined;
+  const canShowOlder = hasOlder && limit < MOST_ROWS;
+
+  return (
+    <>
+      <ol>
+        {state?.entries.map(({ id, time, by, action, reason, txHash }) => (
+          <li key={id}>
+            <span class="soft">
+              {moment(time)}, by {AUTHORS[by]}
+            </span>
+            <strong>{withNames(action, {})}</strong>
+            <span>{withNames(reason, {})}</span>
+            {txHash !== null && <TransactionLink chainId={chainId} txHash={txHash} />}
+          </li>
+        ))}
+      </ol>
+      <p class="soft" role="status">
+        {trouble === null ? describeCompleteness(state) : `This list may be out of date. ${trouble}`}
+      </p>
+      <div class="timeline-more">
+        {/* Once used, the button stays, so that it keeps the keyboard's focus. */}
+        {(hasOlder || limit > FIRST_ROWS) && (
+          <button
+            type="button"
+            aria-disabled={!canShowOlder}
+            onClick={() => {
+              if (canShowOlder) setLimit(limit + MORE_ROWS);
+            }}
+          >
+            {canShowOlder ? "Show older" : hasOlder ? "The CSV has the rest" : "Nothing older"}
+          </button>
+        )}
+        <a href={`/api/timeline.csv?${filter}`} download>
+          Download as CSV
+        </a>
+      </div>
+    </>
+  );
+}
+
+function describeCompleteness(state: TimelineState | null): string {
+  if (state === null) return "Reading what was done…";
+  if (state.completeSince === null)
+    return "This node has not read all of the chain, so actions may be missing.";
+
+  return `${state.entries.length === 0 ? "Nothing" : "Complete"} since ${moment(state.completeSince)}.`;
+}
+
+/** It also asks again by itself, because older entries arrive while the node reads back. */
+function useTimeline(
+  path: string,
+  newestId: string | undefined,
+): { state: TimelineState | null; trouble: string | null } {
+  const [state, setState] = useState<TimelineState | null>(null);
+  const [trouble, setTrouble] = useState<string | null>(null);
+
+  useEffect(() => {
+    const stop = new AbortController();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+
+    const read = async (): Promise<void> => {
+      try {
+        if (!document.hidden) {
+          setState(
+            await ask<TimelineState>(path, AbortSignal.any([stop.signal, AbortSignal.timeout(ANSWER_MS)])),
+          );
+          setTrouble(null);
+        }
+      } catch (error) {
+        if (!stop.signal.aborted) setTrouble(wordsOf(error));
+      }
+
+      if (!stop.signal.aborted) timer = setTimeout(() => void read(), POLL_MS);
+    };
+
+    void read();
+    return () => {
+      stop.abort();
+      clearTimeout(timer);
+    };
+  }, [path, newestId]);
+
+  return { state, trouble };
+}

@@ -1,0 +1,114 @@
+import { EventFragment, Interface } from "ethers";
+import type { LogQuery, RawLog } from "../../chain/logs.ts";
+import {
+  cancellationAbi,
+  capsAbi,
+  capsPolicyAbi,
+  deleveragerAbi,
+  deleveragerPolicyAbi,
+  governorAbi,
+  guardianAbi,
+  guardianPolicyAbi,
+  stewardAbi,
+  stewardPolicyAbi,
+} from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { EventArguments, ReadChanges } from "../../pool/controls.ts";
+import { PROTOCOLS, PROTOCOL_NAMES } from "../../pool/protocols.ts";
+import type { Sources } from "./sources.ts";
+
+export interface ChainLog extends RawLog {
+  readonly address: string;
+  /** Only newer clients give it. */
+  readonly blockTimestamp?: string;
+}
+
+interface KnownEvent {
+  readonly fragment: EventFragment;
+  readonly topic: string;
+  readonly readChanges: ReadChanges | undefined;
+}
+
+export interface DecodedEvent extends Pick<KnownEvent, "readChanges"> {
+  readonly log: ChainLog;
+  readonly address: Hex;
+  readonly source: Sources[Hex];
+  readonly name: string;
+  readonly args: EventArguments;
+}
+
+/** These only repeat a change that the pool's own events tell. */
+const ECHOES: ReadonlySet<string> = new Set(["OutsideValueAdopted", "OutsideCapSeen"]);
+
+const toKnown = (fragment: EventFragment, readChanges?: ReadChanges): KnownEvent => ({
+  fragment,
+  topic: fragment.topicHash,
+  readChanges,
+});
+
+const listEvents = (...abis: readonly Interface[]): KnownEvent[] =>
+  abis
+    .flatMap(({ fragments }) => fragments)
+    .flatMap((one) => (EventFragment.isFragment(one) && !ECHOES.has(one.name) ? toKnown(one) : []));
+
+/** By role or protocol. */
+const EVENTS: Readonly<Record<string, readonly KnownEvent[]>> = {
+  steward: listEvents(stewardAbi, stewardPolicyAbi),
+  guardian: listEvents(guardianAbi, guardianPolicyAbi),
+  caps: listEvents(capsAbi, capsPolicyAbi),
+  deleverager: listEvents(deleveragerAbi, deleveragerPolicyAbi),
+  canceller: listEvents(cancellationAbi),
+  governor: listEvents(governorAbi).filter(({ fragment }) => fragment.name === "ProposalExecuted"),
+  ...Object.fromEntries(
+    PROTOCOL_NAMES.map((protocol) => [
+      protocol,
+      Object.entries(PROTOCOLS[protocol].controls?.events ?? {}).map(([signature, read]) =>
+        toKnown(EventFragment.from(signature), read),
+      ),
+    ]),
+  ),
+};
+
+const decoder = new Interface([]);
+
+const listKnown = (source: Sources[Hex]): readonly KnownEvent[] =>
+  EVENTS[source.role === "pool" ? source.protocol : source.role] ?? [];
+
+/** One filter for all contracts. */
+export const toQuery = (sources: Sources): LogQuery => ({
+  address: Object.keys(sources),
+  topics: [
+    [
+      ...new Set(
+        Object.values(sources)
+          .flatMap(listKnown)
+          .map(({ topic }) => topic),
+      ),
+    ],
+  ],
+});
+
+/** Forks index different arguments of one event, so the number of topics must fit too. */
+export function decodeEvent(log: ChainLog, sources: Sources): DecodedEvent | null {
+  const address = lowerHex(log.address);
+  const source = sources[address];
+  if (source === undefined) return null;
+
+  const known = listKnown(source).find(
+    ({ topic, fragment }) =>
+      topic === log.topics[0] &&
+      fragment.inputs.filter(({ indexed }) => indexed).length === log.topics.length - 1,
+  );
+  if (known === undefined) return null;
+
+  const { fragment, readChanges } = known;
+  const values: readonly unknown[] = decoder.decodeEventLog(fragment, log.data, log.topics);
+  const named = fragment.inputs.flatMap(({ name, type }, place) =>
+    name === ""
+      ? []
+      : [[name, type === "address" ? lowerHex(values[place] as string) : values[place]] as const],
+  );
+
+  return { log, address, source, name: fragment.name, args: Object.fromEntries(named), readChanges };
+}

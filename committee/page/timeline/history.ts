@@ -1,0 +1,226 @@
+import type { Block } from "../../chain/chain-reader.ts";
+import { LogCursor } from "../../chain/log-cursor.ts";
+import { isRefused, readStretches, readStretchesBack } from "../../chain/logs.ts";
+import type { RawLog } from "../../chain/logs.ts";
+import { pastBlock } from "../../chain/rounds.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { fromJson, toJson } from "../../lib/json.ts";
+import type { DraftDeps } from "./draft.ts";
+import { decodeEvent, toQuery } from "./events.ts";
+import type { ChainLog } from "./events.ts";
+import type { Row, Tables } from "./rows.ts";
+import type { Sources } from "./sources.ts";
+import { describeTransaction } from "./transaction.ts";
+
+const YEAR_S = 365 * 86_400;
+const MOST_RECENT_BLOCKS = 256;
+/** No endpoint forgets the events of fewer blocks. */
+const LEAST_KEPT_BLOCKS = 5_000n;
+
+/** The settled blocks from `first` to before `next` have been read for all of `sources`. */
+interface Progress {
+  readonly sources: Sources;
+  readonly first: bigint;
+  readonly firstTime: number;
+  readonly next: bigint;
+  /** Before this block, some were skipped. Reading back may still find them. */
+  readonly gapEnd?: bigint;
+}
+
+export interface HistoryDeps {
+  readonly rpc: Pick<Rpc, "send" | "block">;
+  readonly signal: AbortSignal;
+  /** Pinned to the newest block, because a long reading outlasts the states that endpoints keep. */
+  readonly getDraftDeps: () => DraftDeps;
+  /** Awaited between steps. It lets other work run, and rejects when the reading is to end. */
+  readonly pause: () => Promise<void>;
+}
+
+/** Copies the chain's events into the store: on to the newest block, and back for a year. Either can stop at any step. */
+export class History {
+  readonly #tables: Tables;
+  /** Unsettled blocks are read again and again, but described once. */
+  readonly #recent = new Map<string, readonly Row[]>();
+  #progress: Progress | null;
+  #head: Block | null = null;
+
+  constructor(tables: Tables) {
+    const json = tables.readProgress();
+
+    this.#tables = tables;
+    this.#progress = json === undefined ? null : (fromJson(json) as Progress);
+  }
+
+  get since(): number | null {
+    return this.#progress?.firstTime ?? null;
+  }
+
+  /** From this block on, no entry is missing between the stored ones. */
+  get unbrokenFrom(): number {
+    return Math.min(Number(this.#progress?.first ?? 0), Number(this.#progress?.gapEnd ?? 0));
+  }
+
+  async readOn(head: Block, current: Sources, deps: HistoryDeps): Promise<void> {
+    const progress = await this.#prepare(head, current, deps);
+
+    try {
+      await this.#readUpTo(head, progress, deps);
+    } catch (error) {
+      if (!isRefused(error) || head.number - (this.#progress ?? progress).next < LEAST_KEPT_BLOCKS)
+        throw error;
+
+      // Nobody has looked for longer than the endpoints keep events.
+      const { next } = LogCursor.after(head.number);
+      const fresh = {
+        sources: { ...progress.sources },
+        first: next,
+        firstTime: await readTime(next, deps),
+        next,
+        gapEnd: next,
+      };
+
+      this.#save(fresh, () => undefined);
+      await this.#readUpTo(head, fresh, deps);
+    }
+  }
+
+  async #readUpTo(head: Block, { sources, next: from }: Progress, deps: HistoryDeps): Promise<void> {
+    const unsettled = LogCursor.after(head.number, from).next;
+    let position = from;
+
+    const advance = (to: bigint, rows: readonly Row[]): void => {
+      this.#save({ next: to < unsettled ? to + 1n : unsettled }, () => {
+        this.#tables.removeBlocks(Number(position), to < head.number ? Number(to) : undefined);
+        this.#tables.add(rows);
+      });
+      position = to + 1n;
+    };
+
+    for await (const { logs, to } of readStretches(
+      deps.rpc,
+      toQuery(sources),
+      from,
+      head.number,
+      deps.signal,
+    )) {
+      for (const [block, own] of groupByBlock(logs)) advance(block, await this.#describe(own, sources, deps));
+
+      advance(to, []);
+      await deps.pause();
+    }
+
+    this.#head = head;
+  }
+
+  async readBack(head: Block, oldest: bigint, deps: HistoryDeps): Promise<void> {
+    const isDone = (): boolean => (this.since ?? 0) <= Number(head.timestamp) - YEAR_S;
+    if (this.#progress === null || isDone()) return;
+
+    const { sources, first } = this.#progress;
+    /** False if `readOn` has begun anew meanwhile. */
+    const extend = (block: bigint, time: number, rows: readonly Row[]): boolean => {
+      if (this.#progress?.sources !== sources) return false;
+
+      this.#save({ first: block, firstTime: time }, () => {
+        this.#tables.add(rows.map((row) => this.#keepWords(row)));
+      });
+      return !isDone();
+    };
+
+    for await (const { logs, from } of readStretchesBack(
+      deps.rpc,
+      toQuery(sources),
+      oldest,
+      first - 1n,
+      deps.signal,
+    )) {
+      for (const [block, own] of groupByBlock(logs).reverse()) {
+        const rows = await this.#describe(own, sources, deps);
+        if (rows[0] !== undefined && !extend(block, rows[0].entry.time, rows)) return;
+      }
+
+      if (!extend(from, await readTime(from, deps), [])) return;
+      await deps.pause();
+    }
+  }
+
+  /** Contracts that were once known stay known. For a new one the past is read again, and its entries stay meanwhile. */
+  async #prepare(head: Block, current: Sources, deps: HistoryDeps): Promise<Progress> {
+    const known = this.#progress;
+    const unsettled = LogCursor.after(head.number).next;
+    const next = known === null || known.next > unsettled ? unsettled : known.next;
+
+    const isSameChain = head.parentHash === this.#head?.hash || (await this.#isCanonicalBefore(next, deps));
+    const hasNewSource = Object.keys(current).some((address) => !(address in (known?.sources ?? {})));
+    if (known !== null && isSameChain && !hasNewSource && known.first <= next) return { ...known, next };
+
+    const progress = {
+      sources: { ...known?.sources, ...current },
+      first: next,
+      firstTime: await readTime(next, deps),
+      next,
+    };
+    this.#recent.clear();
+    this.#save(progress, () => {
+      if (!isSameChain) this.#tables.removeBlocks(0);
+    });
+
+    return progress;
+  }
+
+  /** False after a reorganisation of settled blocks, or when a test chain was started again. */
+  async #isCanonicalBefore(block: bigint, { rpc, signal }: HistoryDeps): Promise<boolean> {
+    const stored = this.#tables.findBlockBefore(Number(block));
+    const found = stored && (await rpc.block(stored.number, signal));
+
+    return found == null || found.hash === stored?.hash;
+  }
+
+  /** An endpoint may since have forgotten an order's evidence, and the node a proposal's title. */
+  #keepWords(row: Row): Row {
+    const stored = this.#tables.find(row.entry.id);
+
+    return stored?.by === row.entry.by
+      ? { ...row, entry: { ...row.entry, action: stored.action, reason: stored.reason } }
+      : row;
+  }
+
+  async #describe(logs: readonly ChainLog[], sources: Sources, deps: HistoryDeps): Promise<readonly Row[]> {
+    const [{ blockHash, blockNumber, blockTimestamp }] = logs as [ChainLog];
+    const key = `${blockHash} ${logs.length}`;
+    const known = this.#recent.get(key);
+    if (known !== undefined) return known;
+
+    await deps.pause();
+    const time = Number(blockTimestamp) || (await readTime(BigInt(blockNumber), deps));
+
+    const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
+    const transactions = [...Map.groupBy(events, ({ log }) => log.transactionHash).values()];
+    const draftDeps = deps.getDraftDeps();
+    const rows = (
+      await Promise.all(transactions.map((own) => describeTransaction(own, time, draftDeps)))
+    ).flat();
+
+    if (this.#recent.size >= MOST_RECENT_BLOCKS) this.#recent.clear();
+    this.#recent.set(key, rows);
+    return rows;
+  }
+
+  /** The progress never passes an entry that was not written. */
+  #save(change: Partial<Progress>, write: () => void): void {
+    const progress = { ...this.#progress, ...change } as Progress;
+
+    this.#tables.transact(() => {
+      write();
+      this.#tables.saveProgress(toJson(progress));
+    });
+    this.#progress = progress;
+  }
+}
+
+const groupByBlock = (logs: readonly RawLog[]): [bigint, ChainLog[]][] => [
+  ...Map.groupBy(logs as readonly ChainLog[], ({ blockNumber }) => BigInt(blockNumber)),
+];
+
+const readTime = async (block: bigint, { rpc, signal }: HistoryDeps): Promise<number> =>
+  Number((await pastBlock(rpc, block, signal)).timestamp);

@@ -1,0 +1,236 @@
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
+import { Abi } from "../../lib/calls.ts";
+import type { Call, View } from "../../lib/calls.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { percent } from "../../lib/words.ts";
+import { matchCalls } from "../controls.ts";
+import type { Controls, ReadChanges, SetSwitch, Switch } from "../controls.ts";
+import { comptrollerAbi, marketAbi, venusAbi } from "./abi.ts";
+import { groupByAsset, readComptroller, unitOf } from "./markets.ts";
+import type { Comptroller, Market } from "./markets.ts";
+
+const adminAbi = new Abi([
+  "function _setActionsPaused(address[] markets, uint8[] actions, bool paused)",
+  "function _setBorrowPaused(address market, bool paused)",
+  "function _setMintPaused(address market, bool paused)",
+  "function _setProtocolPaused(bool paused)",
+  "function _setSeizePaused(bool paused)",
+  "function _setTransferPaused(bool paused)",
+  "function setActionsPaused(address[] markets, uint8[] actions, bool paused)",
+]);
+
+/** Venus numbers its actions, and Compound names them. */
+const BY_NUMBER = [
+  "supply-off",
+  "withdraw-off",
+  "borrowing-off",
+  "repay-off",
+  "seize-off",
+  "liquidation-off",
+  "transfer-off",
+] as const;
+const BY_NAME: Readonly<Record<string, Switch>> = {
+  Mint: "supply-off",
+  Borrow: "borrowing-off",
+  Seize: "liquidation-off",
+  Transfer: "transfer-off",
+};
+
+const toBps = (mantissa: unknown): number => Math.round(Number(mantissa) / 1e14);
+
+const findMarket = async (address: unknown, pool: Hex, at: PinnedReader): Promise<Market | undefined> =>
+  (await readComptroller(pool, at))?.markets.find((market) => market.address === address);
+
+const findAsset = async (market: unknown, pool: Hex, at: PinnedReader): Promise<Hex> =>
+  market === undefined ? pool : ((await findMarket(market, pool, at))?.asset ?? (market as Hex));
+
+const readPause: ReadChanges = async ({ market, action, flag }, pool, at) => {
+  const setting = typeof action === "string" ? BY_NAME[action] : BY_NUMBER[Number(action)];
+
+  return setting === undefined
+    ? []
+    : [{ asset: await findAsset(market, pool, at), setting, isSet: flag === true }];
+};
+
+const readFactor: ReadChanges = async ({ eMode = 0n, market, from, to }, pool, at) => {
+  const asset = await findAsset(market, pool, at);
+
+  return eMode === 0n
+    ? [{ asset, setting: "ltv", fromBps: toBps(from), toBps: toBps(to) }]
+    : [
+        {
+          asset,
+          setting: "terms",
+          words: `set an LTV of ${percent(toBps(to))} in eMode ${Number(eMode)} for`,
+        },
+      ];
+};
+
+const readThreshold: ReadChanges = async ({ eMode = 0n, market, to }, pool, at) => {
+  const where = eMode === 0n ? "" : ` in eMode ${Number(eMode)}`;
+  const words = `set a liquidation threshold of ${percent(toBps(to))}${where} for`;
+
+  return [{ asset: await findAsset(market, pool, at), setting: "terms", words }];
+};
+
+const toCap =
+  (setting: "supply cap" | "borrow cap"): ReadChanges =>
+  async ({ market: address, cap }, pool, at) => {
+    const market = await findMarket(address, pool, at);
+    if (market === undefined)
+      return [{ asset: address as Hex, setting: "other", words: `set the ${setting} of` }];
+
+    // A cap of 0 closes a market of Venus, and stands for no cap on Compound.
+    const isNone = cap === 0n ? (await readComptroller(pool, at))?.venus === null : Number(cap) >= 2 ** 128;
+    return [{ asset: market.asset, setting, tokens: isNone ? Infinity : Number(cap) / unitOf(market) }];
+  };
+
+export const compoundV2Controls: Controls = {
+  events: {
+    "ActionPaused(string action, bool flag)": readPause,
+    "ActionPaused(address market, string action, bool flag)": readPause,
+    "ActionPausedMarket(address market, string action, bool flag)": readPause,
+    "ActionPausedMarket(address market, uint8 action, bool flag)": readPause,
+    "ActionPausedMarket(address indexed market, uint8 indexed action, bool flag)": readPause,
+    "ActionProtocolPaused(bool flag)": ({ flag }, pool) => [
+      { asset: pool, setting: "paused", isSet: flag === true },
+    ],
+    "NewCollateralFactor(address market, uint256 from, uint256 to)": readFactor,
+    "NewCollateralFactor(address indexed market, uint256 from, uint256 to)": readFactor,
+    "NewCollateralFactor(uint96 indexed eMode, address indexed market, uint256 from, uint256 to)": readFactor,
+    "NewLiquidationThreshold(address market, uint256, uint256 to)": readThreshold,
+    "NewLiquidationThreshold(uint96 indexed eMode, address indexed market, uint256, uint256 to)":
+      readThreshold,
+    "NewSupplyCap(address indexed market, uint256 cap)": toCap("supply cap"),
+    "NewBorrowCap(address indexed market, uint256 cap)": toCap("borrow cap"),
+  },
+
+  async readSwitches(pool, at) {
+    const comptroller = await readComptroller(pool, at);
+    if (comptroller === null) throw silence(comptrollerAbi.at(pool).getAllMarkets());
+
+    const groups = groupByAsset(comptroller.markets.filter(({ isListed }) => isListed));
+    const ofAssets = groups.map((markets) => readAssetSwitches(pool, comptroller, markets, at));
+
+    return (await Promise.all([readPoolSwitches(pool, comptroller, at), ...ofAssets])).flat();
+  },
+};
+
+async function readPoolSwitches(pool: Hex, { venus }: Comptroller, at: PinnedReader): Promise<SetSwitch[]> {
+  const its = comptrollerAbi.at(pool);
+  const [[isPaused], others] = await Promise.all([
+    readOptionalViews([venusAbi.at(pool).protocolPaused()], at),
+    venus === null ? readViews([its.seizeGuardianPaused(), its.transferGuardianPaused()], at) : [],
+  ]);
+
+  const setters = [
+    ["paused", "_setProtocolPaused"],
+    ["liquidation-off", "_setSeizePaused"],
+    ["transfer-off", "_setTransferPaused"],
+  ] as const;
+  return setters
+    .filter((_, place) => [isPaused, ...others][place] === true)
+    .map(([setting, setter]) => ({
+      asset: pool,
+      setting,
+      calls: [`${setter}(false) on the comptroller ${pool}`],
+      isEndedBy: matchCalls(adminAbi.at(pool)[setter](false)),
+    }));
+}
+
+/** A switch counts if it is set in all markets of the asset. Without supply and borrowing, the asset is frozen. */
+async function readAssetSwitches(
+  pool: Hex,
+  { venus }: Comptroller,
+  markets: readonly [Market, ...Market[]],
+  at: PinnedReader,
+): Promise<SetSwitch[]> {
+  const each = await Promise.all(markets.map((market) => readMarketSwitches(pool, venus, market, at)));
+  const set = (each[0] ?? []).filter(({ setting }) =>
+    each.every((its) => its.some((one) => one.setting === setting)),
+  );
+
+  const supply = set.find(({ setting }) => setting === "supply-off");
+  const borrowing = set.find(({ setting }) => setting === "borrowing-off");
+  if (supply?.isEndedBy === undefined || borrowing === undefined) return set;
+
+  const rest = set.filter((one) => one !== supply && one !== borrowing);
+  return [{ asset: supply.asset, setting: "frozen", isEndedBy: supply.isEndedBy }, ...rest];
+}
+
+async function readMarketSwitches(
+  pool: Hex,
+  venus: Comptroller["venus"],
+  market: Market,
+  at: PinnedReader,
+): Promise<SetSwitch[]> {
+  const { address, asset, collateralFactor, threshold = 0n } = market;
+  const rows =
+    venus === null ? listCompoundSwitches(pool, address) : listVenusSwitches(pool, address, venus === "core");
+  const [flags, debt] = await Promise.all([
+    readViews(
+      rows.map(({ view }) => view),
+      at,
+    ),
+    readView(marketAbi.at(address).totalBorrows(), at),
+  ]);
+
+  const set = rows
+    .filter((_, place) => flags[place])
+    .map(({ setting, words, isEndedBy }) => ({
+      asset,
+      setting,
+      mayBeUsual: setting === "borrowing-off" && debt === 0n,
+      calls: [`${words} on the comptroller ${pool}`],
+      isEndedBy,
+    }));
+  if (collateralFactor > 0n) return set;
+
+  const calls = [`${venus === null ? "_" : ""}setCollateralFactor for ${address} on the comptroller ${pool}`];
+  return [...set, { asset, setting: "ltv-zero", mayBeUsual: threshold === 0n, calls }];
+}
+
+interface MarketSwitch {
+  readonly setting: Switch;
+  readonly view: View<boolean>;
+  readonly words: string;
+  readonly isEndedBy: (call: Call) => boolean;
+}
+
+function listCompoundSwitches(pool: Hex, market: Hex): MarketSwitch[] {
+  const rows = [
+    ["supply-off", "mintGuardianPaused", "_setMintPaused"],
+    ["borrowing-off", "borrowGuardianPaused", "_setBorrowPaused"],
+  ] as const;
+
+  return rows.map(([setting, getter, setter]) => ({
+    setting,
+    view: comptrollerAbi.at(pool)[getter](market),
+    words: `${setter}(${market}, false)`,
+    isEndedBy: matchCalls(adminAbi.at(pool)[setter](market, false)),
+  }));
+}
+
+const listVenusSwitches = (pool: Hex, market: Hex, isCore: boolean): MarketSwitch[] =>
+  BY_NUMBER.map((setting, action) => ({
+    setting,
+    view: venusAbi.at(pool).actionPaused(market, action),
+    words: `${isCore ? "_" : ""}setActionsPaused([${market}], [${action}], false)`,
+    isEndedBy: ({ target, data }) => target === pool && isUnpausing(data, market, action),
+  }));
+
+/** A proposal may hold any bytes. */
+function isUnpausing(data: Hex, market: Hex, action: number): boolean {
+  try {
+    const [markets, actions, paused] = adminAbi.parseTransaction({ data })?.args as unknown as [
+      string[],
+      bigint[],
+      boolean,
+    ];
+    return !paused && markets.map(lowerHex).includes(market) && actions.includes(BigInt(action));
+  } catch {
+    return false;
+  }
+}

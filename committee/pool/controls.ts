@@ -1,0 +1,75 @@
+// What admins change in a pool, and what they have stopped there. Each protocol has a controls.ts.
+import type { PinnedReader } from "../chain/chain-reader.ts";
+import type { Call } from "../lib/calls.ts";
+import type { Hex } from "../lib/hex.ts";
+
+/** The gravest first. */
+export const SWITCHES = [
+  "paused",
+  "repay-off",
+  "withdraw-off",
+  "liquidation-off",
+  "seize-off",
+  "frozen",
+  "ltv-zero",
+  "borrowing-off",
+  "supply-off",
+  "transfer-off",
+  "emode-off",
+] as const;
+
+export type Switch = (typeof SWITCHES)[number];
+
+/** `asset` is the pool's own address where the whole pool is meant. */
+export type PoolChange = { readonly asset: Hex } &
+  /** `isRestated` is set where an event names every switch, changed or not. */
+  (
+    | { readonly setting: Switch; readonly isSet: boolean; readonly isRestated?: boolean }
+    | {
+        readonly setting: "ltv";
+        readonly toBps: number;
+        readonly fromBps?: number;
+        readonly thresholdBps?: number;
+      }
+    /** In whole tokens, of `unit` if that is another asset. Infinity is no cap. */
+    | { readonly setting: "supply cap" | "borrow cap"; readonly tokens: number; readonly unit?: Hex }
+    /** `terms` may be the steward's work. `words` is followed by the asset's name. */
+    | { readonly setting: "terms" | "other"; readonly words: string }
+  );
+
+/** Integers are bigints, and addresses are in lower case. */
+export type EventArguments = Readonly<Record<string, unknown>>;
+
+export type ReadChanges = (
+  args: EventArguments,
+  pool: Hex,
+  at: PinnedReader,
+) => readonly PoolChange[] | Promise<readonly PoolChange[]>;
+
+export interface SetSwitch {
+  readonly asset: Hex;
+  readonly setting: Switch;
+  /** Set where the asset may have been listed that way. It then counts only if the switch is known to have been off. */
+  readonly mayBeUsual?: boolean;
+  /** The calls that end it, in words. Without them, those of `Listings.liftOf`. */
+  readonly calls?: readonly string[];
+  readonly isEndedBy?: (call: Call) => boolean;
+}
+
+export interface Controls {
+  /** The contract that emits the events, if not the pool. */
+  readonly findEmitter?: (pool: Hex, at: PinnedReader) => Promise<Hex>;
+  /** By each event's signature. */
+  readonly events: Readonly<Record<string, ReadChanges>>;
+  /** Leaves out what a freeze includes. Rejects if the pool does not answer. `named` are assets that it may not list. */
+  readonly readSwitches: (
+    pool: Hex,
+    at: PinnedReader,
+    named: readonly Hex[],
+  ) => Promise<readonly SetSwitch[]>;
+}
+
+export const matchCalls =
+  (...calls: readonly Call[]) =>
+  ({ target, data }: Call): boolean =>
+    calls.some((call) => call.target === target && call.data === data);
