@@ -19,15 +19,23 @@ export const currentScoreOf = ({ score }: MarketState, { committee, now }: Momen
     ? null
     : score;
 
-/** Nodes of earlier releases give no alarm level. */
-export const levelOf = ({ alarmBps, tightensFromBps }: MarketState): number | null =>
-  alarmBps ?? tightensFromBps;
+/** Where no policy sets an alarm level, a chance below this counts as low. It is the loss risk at which the example guardian acts. */
+const LOW_BPS = 5_00;
+
+/** Nodes of earlier releases give no alarm level, and no hook follows the loss risk of a whole pool. */
+export const levelOf = ({ kind, alarmBps, tightensFromBps }: MarketState): number | null =>
+  alarmBps ?? tightensFromBps ?? (kind === "pool" ? LOW_BPS : null);
 
 /** Whether a market is stopped, or its score has reached the level at which something is done. Null where that is not known. */
 export function isAtRisk(market: MarketState, props: Moment): boolean | null {
   if (stopOf(market) !== null) return true;
   const [score, level] = [currentScoreOf(market, props), levelOf(market)];
-  return score === null || level === null ? null : score.scoreBps + score.spreadBps >= level;
+  if (score === null) return null;
+
+  const riskBps = score.scoreBps + score.spreadBps;
+  if (level !== null) return riskBps >= level;
+
+  return riskBps < LOW_BPS ? false : null;
 }
 
 /** Why a market is at risk. Its score may be below the level, since the spread counts too. */

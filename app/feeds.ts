@@ -157,7 +157,32 @@ export function useNode(): Feed {
   return { ...reading, state, now, readPast, player: null };
 }
 
-const readPast: Feed["readPast"] = (marketId, signal) => ask(`/api/history?market=${marketId}`, soon(signal));
+export const askSoon = <T>(path: string, signal: AbortSignal): Promise<T> => ask(path, soon(signal));
+
+const readPast: Feed["readPast"] = (marketId, signal) =>
+  askSoon(`/api/history?market=${marketId}&days=30`, signal);
+
+/** The newest answer of a route that only one tab needs. */
+export function useRoute<Answer>(path: string): {
+  readonly answer: Answer | null;
+  readonly trouble: string | null;
+} {
+  const [answer, setAnswer] = useState<Answer | null>(null);
+  const { trouble, retry } = useReading(POLL_MS, (signal) => async () => {
+    setAnswer(await askSoon<Answer>(path, signal));
+    return true;
+  });
+  useAnnouncedBlock(retry);
+
+  return { answer, trouble };
+}
+
+/** Names the browser's tab. Null leaves that to another part of the page. */
+export function useTitle(title: string | null): void {
+  useEffect(() => {
+    if (title !== null) document.title = `${title} · Breakwater`;
+  }, [title]);
+}
 
 const LIVE_MS = 700;
 const HOUR_MS = 450;

@@ -64,6 +64,10 @@ const COMPACT = new Intl.NumberFormat("en-US", { notation: "compact", maximumSig
 /** `1.4M`, for a chart's axis. */
 export const compact = (value: number): string => COMPACT.format(value);
 
+/** `USD 1.4M`, where there is little room. */
+export const shortUsd = (value: number | null | undefined): string =>
+  value == null ? "unknown" : `USD\u00a0${compact(value)}`;
+
 const PART = {
   day: "numeric",
   month: "short",

@@ -1,13 +1,10 @@
 import { render } from "preact";
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Account } from "./account.tsx";
-import { isOutdated, useNode, useRun } from "./feeds.ts";
+import { isOutdated, useNode, useRun, useTitle } from "./feeds.ts";
 import type { Feed, Shown } from "./feeds.ts";
 import { span, utc } from "./format.ts";
-import type { LoanScreen } from "./loan/screen.tsx";
-import { Markets } from "./markets.tsx";
-import { TrackRecord } from "./record.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
 import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
@@ -36,6 +33,7 @@ function listPages({ state, player }: Feed): Pages {
     return [
       ...(state.seatless.hasVotes === true ? [PAGES[0]] : []),
       ...(state.seatless.hasLoans ? [["loan", "My loan"] as const] : []),
+      ...(state.seatless.hasPools === true ? [PAGES[1]] : []),
       ...(state.tripwires === undefined ? [] : [["alerts", "Alerts"] as const]),
     ];
   if (state?.committee.members === 0) return [];
@@ -75,6 +73,16 @@ function Page(feed: Feed) {
   const place = shownPage === "vote" ? "" : shownPage;
   // A loan's view tells what concerns the loan itself, so general alerts leave the first screen to it.
   const isLoanFirst = shownPage === "loan" && player === null && feed.state !== null;
+  // The verdict of Markets sums up the alerts, whose details follow it.
+  const isOverview = shownPage === "markets" && id === "";
+  const alerts = (
+    <TripwireAlerts tripwires={feed.state?.tripwires} isBrief={place === "" && player === null} />
+  );
+
+  const vote = shownPage === "vote" ? feed.state?.votes.find(({ marketId }) => marketId === id) : undefined;
+  const tabName = place === "" && isCrisis ? "Replay" : pages.find(([path]) => path === place)?.[1];
+  useTitle(shownPage === "markets" ? null : vote?.title || (tabName ?? "Votes"));
+
   const content = (
     <Content {...feed} page={shownPage} id={shownPage === page ? id : ""} isCrisis={isCrisis} />
   );
@@ -99,7 +107,7 @@ function Page(feed: Feed) {
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
         {isLoanFirst && content}
-        <Trouble {...feed} />
+        <Trouble {...feed} isQuorumShown={isOverview} />
         {player?.run.head != null && (
           <p class="small soft">
             {player.run.isOver
@@ -108,9 +116,10 @@ function Page(feed: Feed) {
             : it holds no signatures.
           </p>
         )}
-        <TripwireAlerts tripwires={feed.state?.tripwires} isBrief={place === "" && player === null} />
+        {!isOverview && alerts}
         {!isLoanFirst && content}
-        {shownPage === "markets" && id === "" && <Tripwires tripwires={feed.state?.tripwires} />}
+        {isOverview && alerts}
+        {isOverview && <Tripwires tripwires={feed.state?.tripwires} />}
       </main>
       <footer class="soft">
         {player === null && <Account />}
@@ -145,28 +154,38 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "alerts":
       return <AlertsPage tripwires={state.tripwires} />;
     case "record":
-      return <TrackRecord {...shown} />;
+      return <TrackRecord {...shown} id={id} />;
     default:
       if (feed.player?.run.hours[0]?.incident !== undefined) return <Incident {...feed.player} />;
       return isCrisis ? <Story {...shown} /> : <Votes {...shown} />;
   }
 }
 
-/** Its code is loaded on the first visit, so that a voter on a slow phone does not wait for it. */
-function MyLoan(props: Shown & { readonly id: string }) {
-  const [loaded, setLoaded] = useState<{ readonly LoanScreen: typeof LoanScreen } | "failed" | null>(null);
+type Tab = FunctionComponent<Shown & { readonly id: string }>;
 
-  useEffect(() => {
-    import("./loan/screen.tsx").then(setLoaded, () => {
-      setLoaded("failed");
-    });
-  }, []);
+/** A tab whose code is loaded on the first visit, so that a voter on a slow phone does not wait for it. */
+const loadOnVisit =
+  (load: () => Promise<Tab>): Tab =>
+  (props) => {
+    const [loaded, setLoaded] = useState<{ readonly Screen: Tab } | "failed" | null>(null);
 
-  if (loaded === "failed")
-    return <Alert>"My loan" could not be loaded from the node. Reload the page.</Alert>;
+    useEffect(() => {
+      load()
+        .then((Screen) => ({ Screen }))
+        .then(setLoaded, () => {
+          setLoaded("failed");
+        });
+    }, []);
 
-  return loaded && <loaded.LoanScreen {...props} />;
-}
+    if (loaded === "failed")
+      return <Alert>This tab could not be loaded from the node. Reload the page.</Alert>;
+
+    return loaded && <loaded.Screen {...props} />;
+  };
+
+const Markets = loadOnVisit(async () => (await import("./markets/screen.tsx")).Markets);
+const MyLoan = loadOnVisit(async () => (await import("./loan/screen.tsx")).LoanScreen);
+const TrackRecord = loadOnVisit(async () => (await import("./record.tsx")).TrackRecord);
 
 function Waiting({ trouble, player }: Pick<Feed, "trouble" | "player">) {
   if (trouble !== null) return null;
@@ -191,7 +210,7 @@ const Alert = ({ children }: { readonly children: ComponentChildren }) => (
 );
 
 /** What keeps the page from being news. */
-function Trouble(feed: Feed) {
+function Trouble({ isQuorumShown, ...feed }: Feed & { readonly isQuorumShown: boolean }) {
   const { state, now, trouble, retry } = feed;
   if (trouble !== null)
     return (
@@ -204,7 +223,7 @@ function Trouble(feed: Feed) {
     );
   if (state === null) return null;
   const { round, needed } = state.committee;
-  if (round?.outcome === "no-quorum")
+  if (round?.outcome === "no-quorum" && !isQuorumShown)
     return (
       <Alert>
         Only {round.members.length} of {needed} needed nodes answered. Until more do, limits on loans can only

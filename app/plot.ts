@@ -11,11 +11,14 @@ export interface Plot {
   readonly format: (value: number) => string;
   /** Times at which something was done. */
   readonly marks: readonly number[];
+  /** Set where a value holds until the next one. */
+  readonly isStepped?: boolean | undefined;
+  /** Set for one of several plots above each other. They share the pointer, and only the last one names the times. */
+  readonly stacked?: "upper" | "last";
   /** Told the index of the time under the pointer, and null when the pointer leaves. */
   readonly onPoint: (index: number | null) => void;
 }
 
-const HEIGHT = 190;
 const FONT = "12px system-ui, sans-serif";
 const DASHES: Readonly<Record<Tone, readonly number[]>> = {
   first: [],
@@ -74,7 +77,7 @@ function drawMarks(chart: uPlot, marks: readonly number[], colour: string): void
 
 function optionsOf(
   element: HTMLElement,
-  { times, lines, range, format, marks, onPoint }: Plot,
+  { times, lines, range, format, marks, isStepped, stacked, onPoint }: Plot,
 ): uPlot.Options {
   const [rule, soft] = [colourIn(element, "rule"), colourIn(element, "soft")];
   const axis = {
@@ -88,10 +91,15 @@ function optionsOf(
     values[i] != null && values[i - 1] == null && values[i + 1] == null;
   return {
     width: element.clientWidth,
-    height: HEIGHT,
+    height: element.clientHeight,
     padding: [12, 22, 0, 0],
     legend: { show: false },
-    cursor: { y: false, drag: { x: false, y: false }, points: { show: false } },
+    cursor: {
+      y: false,
+      drag: { x: false, y: false },
+      points: { show: false },
+      ...(stacked && { sync: { key: "stack" } }),
+    },
     scales: {
       x: { time: false, range: from < to ? [from, to] : [from - HOUR, to + HOUR] },
       y: { range: [...range] },
@@ -99,13 +107,13 @@ function optionsOf(
     axes: [
       {
         ...axis,
-        size: 26,
+        size: stacked === "upper" ? 8 : 26,
         space: 54,
         incrs: TICKS,
         splits: (_, __, min, max, step) => ticksOf(min, max, step),
-        values: (_, ticks) => ticks.map(tickInWords),
+        values: (_, ticks) => (stacked === "upper" ? [] : ticks.map(tickInWords)),
       },
-      { ...axis, size: 52, space: 28, values: (_, ticks) => ticks.map(format) },
+      { ...axis, size: stacked ? 60 : 52, space: 28, values: (_, ticks) => ticks.map(format) },
     ],
     series: [
       {},
@@ -113,6 +121,7 @@ function optionsOf(
         stroke: tone === "faint" ? rule : colourIn(element, tone),
         width: tone === "faint" ? 1 : 2,
         dash: DASHES[tone].map((length) => length * uPlot.pxRatio),
+        ...(isStepped && uPlot.paths.stepped && { paths: uPlot.paths.stepped({ align: 1 }) }),
         // A value between two gaps has no line.
         points: { show: false, filter: values.flatMap((_, i) => (isAlone(values, i) ? i : [])) },
       })),
@@ -144,7 +153,8 @@ export function draw(element: HTMLElement, plot: Plot): () => void {
   const theme = matchMedia("(prefers-color-scheme: dark)");
   theme.addEventListener("change", renew);
   const observer = new ResizeObserver(() => {
-    if (element.clientWidth !== chart.width) chart.setSize({ width: element.clientWidth, height: HEIGHT });
+    if (element.clientWidth !== chart.width)
+      chart.setSize({ width: element.clientWidth, height: element.clientHeight });
   });
   observer.observe(element);
   return () => {

@@ -4,7 +4,7 @@ import { hasPassed, isDraft } from "./count.ts";
 import { Badge, Quorum } from "./decision.tsx";
 import { isOutdated } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
-import { AtRisk } from "./market-table.tsx";
+import { AtRisk } from "./markets-at-risk.tsx";
 import { useOwnVote } from "./own-vote.ts";
 import { isOpen } from "./standing.ts";
 import { FoldedTerms } from "./terms.tsx";

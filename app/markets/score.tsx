@@ -1,16 +1,9 @@
-import { useEffect, useState } from "preact/hooks";
-import { RISK_NAMES, sentence } from "../committee/lib/words.ts";
-import type { MarketState, PoolState, ScoreState } from "../committee/page/types.ts";
-import { Acts, markOf } from "./acts.tsx";
-import { nameStoppedLoans } from "./at-risk.ts";
-import { Chart, Table } from "./chart.tsx";
-import type { Mark } from "./chart.tsx";
-import { Check } from "./check.tsx";
-import { wordsOf } from "./feeds.ts";
-import type { Past, Shown } from "./feeds.ts";
-import { chanceOf, compact, exactly, percent, price, span, titleOf, usd, utc, withNames } from "./format.ts";
-import { KINDS, MarketTable, assetsOf } from "./market-table.tsx";
-import { Terms } from "./terms.tsx";
+import type { MarketState, PoolState, ScoreState } from "../../committee/page/types.ts";
+import { nameStoppedLoans } from "../at-risk.ts";
+import { Fold, Table } from "../chart.tsx";
+import { Check } from "../check.tsx";
+import type { Shown } from "../feeds.ts";
+import { chanceOf, exactly, percent, span, titleOf, usd, withNames } from "../format.ts";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
@@ -21,17 +14,8 @@ const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>>
     "It is paused. On most protocols, nobody can then repay or withdraw; on Compound v2, both go on, and on Venus, repaying does.",
 };
 
-const MEANINGS = {
-  price: "the chance that an asset's price falls.",
-  pool: "the chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation, and includes what was lost within the last day.",
-  peg: "the chance that a pegged price falls from where it is now. A low one does not say that the peg holds.",
-  liquidity: "the chance that so much of a reserve is lent out that lenders cannot withdraw.",
-} as const;
-
-const TIGHTENING = " Where it is high, new loans get smaller; that does not protect old ones.";
-
 /** Beside an LTV: it is of no use for what nobody can borrow. */
-function StoppedLoans({ markets }: Pick<Shown["state"], "markets">) {
+export function StoppedLoans({ markets }: Pick<Shown["state"], "markets">) {
   const names = nameStoppedLoans(markets);
   if (names === null) return null;
 
@@ -42,69 +26,15 @@ function StoppedLoans({ markets }: Pick<Shown["state"], "markets">) {
   );
 }
 
-export function Markets({ id, ...shown }: Shown & { readonly id: string }) {
-  const { markets, committee, acts, actsSince } = shown.state;
-  const asset = assetsOf(markets).find((own) => own.some((market) => encodeURIComponent(market.id) === id));
-  if (asset !== undefined) return <Asset own={asset} {...shown} />;
-  const kinds = KINDS.filter((kind) => markets.some((market) => market.kind === kind));
-  const ltv = markets.some((market) => market.ltv !== null) ? ["LTV"] : [];
-  const tightens = markets.some(({ tightensFromBps }) => tightensFromBps !== null);
-  const hasReasons = markets.some(({ movedBy = [] }) => movedBy.length > 0);
-  return (
-    <>
-      <section>
-        <h1>Markets</h1>
-        <p class="soft">
-          Each risk is a score: the median of {committee.members} nodes, of which {committee.needed} must
-          answer. Open an asset for {hasReasons && "its reasons and "}its last days.
-        </p>
-        <StoppedLoans markets={markets} />
-        <MarketTable {...shown.state} now={shown.now} />
-        <ul class="terms">
-          {kinds.map((kind) => (
-            <li key={kind}>
-              <dfn>{sentence(RISK_NAMES[kind]).slice(0, -1)}</dfn>: {MEANINGS[kind]}
-              {kind === "price" && tightens && TIGHTENING}
-            </li>
-          ))}
-          <li>
-            <dfn>At risk</dfn>: the score, with the nodes' spread added, has reached the asset's alarm level.
-          </li>
-        </ul>
-        <Terms of={ltv} />
-      </section>
-      {(actsSince !== undefined || acts.length > 0) && <Acts {...shown.state} explained={ltv} />}
-    </>
-  );
-}
-
-/** Every market of one asset in full. */
-const Asset = ({ own, ...shown }: Shown & { readonly own: readonly MarketState[] }) => (
-  <section>
-    <a href="#/markets">← All markets</a>
-    <h1>{withNames(own[0]?.name ?? "", {})}</h1>
-    <ul class="cards few">
-      {own.map((market) => (
-        <Market key={market.id} market={market} {...shown} />
-      ))}
-    </ul>
-  </section>
-);
-
 interface MarketProps extends Shown {
   readonly market: MarketState;
 }
 
-function Market({ market, state, now, readPast, player, retry }: MarketProps) {
-  const { kind, score, pool, priceUsd, ltv, rung } = market;
+/** One score of an asset or a pool, with its reasons and its check. */
+export function Score({ market, state, now, player, retry }: MarketProps) {
+  const { score, pool, ltv, rung } = market;
   const [chance, event] = chanceOf(market, score?.scoreBps ?? 0);
   const stopped = rung === null ? null : STOPPED[rung];
-  // Either score of an asset may have caused what was done to it.
-  const acts = state.acts.filter(
-    ({ marketId }) => state.markets.find(({ id }) => id === marketId)?.name === market.name,
-  );
-  const marks = acts.map(markOf);
-  const cause = marks[acts.findLastIndex(({ by }) => stopped === null || by === "guardian")];
   return (
     <li class="card">
       <h2>{titleOf(market)}</h2>
@@ -119,11 +49,12 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
           <Doubt {...score} age={now - score.observedAt} maxAge={state.committee.maxAgeSeconds} />
         </>
       )}
-      {kind === "price" && priceUsd !== null && <p>Price: {price(priceUsd)}</p>}
       {pool !== null && <Unjudged {...pool} />}
-      {pool !== null && <Falls {...pool} />}
+      {pool !== null && (
+        <Fold title="What falls would do to the whole pool">{() => <Falls {...pool} />}</Fold>
+      )}
       <Members {...market} />
-      <Movers {...market} />
+      <Causes {...market} />
       {ltv !== null && (
         <p>
           {ltv.nowBps === 0
@@ -134,13 +65,6 @@ function Market({ market, state, now, readPast, player, retry }: MarketProps) {
       )}
       {stopped !== null && <p class="problem">{stopped}</p>}
       {ltv !== null && <StoppedLoans markets={state.markets} />}
-      {cause !== undefined && (
-        <p class="soft">
-          {utc(cause.time)}: {cause.text}
-        </p>
-      )}
-      {score !== null && <History market={market} readPast={readPast} marks={marks} />}
-      <Terms of={[stopped ?? "", ...marks.map(({ text }) => text)]} />
       {/* A recording has no signatures. */}
       {player === null && score !== null && (
         <Check chainId={state.chainId} marketId={market.id} score={score} onOutdated={retry} />
@@ -191,87 +115,72 @@ function Doubt({ status, age, maxAge }: Pick<ScoreState, "status"> & Record<"age
   return null;
 }
 
-/** Each node's own score as a point between 0 and 100 %. */
-function Members({ members }: MarketState) {
-  const said = members.flatMap(({ scoreBps }) => scoreBps ?? []);
+function Members(market: MarketState) {
+  const said = market.members.flatMap(({ scoreBps }) => scoreBps ?? []);
   if (said.length === 0) return null;
-  const [low, high] = [percent(Math.min(...said)), percent(Math.max(...said))];
+
+  const range = new Set([Math.min(...said), Math.max(...said)].map((bps) => chanceOf(market, bps)[0]));
+
   return (
-    <div class="dots">
-      <svg viewBox="0 0 100 6" aria-hidden="true">
-        <path d="M0 3H100" />
-        {said.map((scoreBps, i) => (
-          <circle key={i} cx={scoreBps / 100} cy={3} r={1.6} />
-        ))}
-      </svg>
-      <p class="soft">
-        {said.length} nodes say {low}
-        {low !== high && ` to ${high}`}.
-      </p>
-    </div>
+    <p class="soft">
+      {said.length} nodes say {[...range].join(" to ")}.
+    </p>
   );
 }
+
+/** The groups of the models' inputs. */
+const CAUSES: Readonly<Record<string, string>> = {
+  "price moves": "the latest price moves",
+  "volatility today": "the size of today's swings",
+  "volatility level": "the size of this month's swings",
+  "jumps and falls": "the share of sudden moves",
+  drawdown: "the distance from recent highs",
+  market: "the moves of bitcoin and ether",
+  "time of week": "the time of the week",
+};
+
+const nameCause = (group: string): string => CAUSES[group] ?? group;
+const formatPoints = (bps: number): string => (Math.abs(bps) / 100).toFixed(1);
 
 /** Less than this moves no headline. */
 const LEAST_MOVE_BPS = 100;
 
-/** What moved the score, by the node that answers. */
-function Movers({ movedBy = [] }: MarketState) {
-  const moves = movedBy.filter(({ bps }) => Math.abs(bps) >= LEAST_MOVE_BPS).slice(0, 3);
-  if (moves.length === 0) return null;
-  const said = moves.map(
-    ({ group, bps }) => `${group} ${bps < 0 ? "−" : "+"}${Math.round(Math.abs(bps) / 100)}`,
-  );
-  return <p class="soft">Points against a calm day, by this node's model: {said.join(", ")}.</p>;
+function explainScore(movedBy: NonNullable<MarketState["movedBy"]>): string {
+  const totalBps = movedBy.reduce((sum, { bps }) => sum + bps, 0);
+  const main = movedBy.find(({ bps }) => bps * totalBps > 0);
+  if (main === undefined || Math.abs(totalBps) < LEAST_MOVE_BPS)
+    return "This node's model sees about as much risk as on a calm day.";
+
+  return `This node's model puts the risk ${formatPoints(totalBps)} percentage points ${totalBps > 0 ? "higher" : "lower"} than on a calm day, mostly because of ${nameCause(main.group)}.`;
 }
 
-/** A week of scores and prices, read when it is shown. */
-function History({
-  market,
-  readPast,
-  marks,
-}: Pick<MarketProps, "market" | "readPast"> & { readonly marks: readonly Mark[] }) {
-  const { id, name, kind, tightensFromBps, alarmBps, score } = market;
-  const levelBps = tightensFromBps ?? alarmBps;
-  const [past, setPast] = useState<Past | string>("Reading...");
-  useEffect(() => {
-    const stop = new AbortController();
-    readPast(id, stop.signal).then(setPast, (error: unknown) => {
-      if (!stop.signal.aborted) setPast(wordsOf(error));
-    });
-    return () => {
-      stop.abort();
-    };
-  }, [id, score?.observedAt]);
-  if (typeof past === "string") return <p>{past}</p>;
-  const { times, scoresBps, pricesUsd } = past;
-  const shared = { times, marks, at: times.length - 1 };
-  const level = {
-    name: tightensFromBps === null ? "Alarm level" : "Limits tighten from",
-    tone: "level",
-    values: times.map(() => levelBps ?? null),
-  } as const;
+/** What moved the score, by the node that answers. Bars to the right raise it. */
+function Causes({ movedBy = [] }: MarketState) {
+  if (movedBy.length === 0) return null;
+
+  const scaleBps = 2 * Math.max(5 * LEAST_MOVE_BPS, ...movedBy.map(({ bps }) => Math.abs(bps)));
+  const place = (bps: number) => ({
+    width: `${(100 * Math.abs(bps)) / scaleBps}%`,
+    marginLeft: `${50 + (100 * Math.min(0, bps)) / scaleBps}%`,
+  });
+
   return (
     <>
-      <Chart
-        {...shared}
-        title={RISK_NAMES[kind].replace(/^./, (first) => first.toUpperCase())}
-        format={percent}
-        range={[0, 10_000]}
-        lines={[
-          { name: "Committee", tone: "first", values: scoresBps },
-          ...(levelBps === undefined ? [] : [level]),
-        ]}
-      />
-      {kind === "price" && (
-        <Chart
-          {...shared}
-          title="Price, USD"
-          format={price}
-          tick={compact}
-          lines={[{ name: withNames(name, {}), tone: "first", values: pricesUsd }]}
-        />
-      )}
+      <p>{explainScore(movedBy)}</p>
+      <ul class="bar-chart" aria-label="Percentage points that each input adds">
+        {movedBy
+          .filter(({ bps }) => Math.abs(bps) >= 5)
+          .map(({ group, bps }) => (
+            <li key={group} class={bps > 0 ? "caution" : "first"}>
+              <span>{nameCause(group).replace(/^the /, "")}</span>
+              <span class="length" style={place(bps)} />
+              <span>
+                {bps < 0 ? "−" : "+"}
+                {formatPoints(bps)}
+              </span>
+            </li>
+          ))}
+      </ul>
     </>
   );
 }

@@ -32,7 +32,16 @@ const servers = new Map<string, ReturnType<typeof startPage>>();
 let answers: Readonly<Record<string, Route>> = {};
 
 async function serverOf(shows: PageInput["shows"]): Promise<string> {
-  const paths = ["/api/state", "/api/history", "/api/run", "/api/check", "/api/loan"];
+  const paths = [
+    "/api/state",
+    "/api/history",
+    "/api/run",
+    "/api/check",
+    "/api/loan",
+    "/api/dashboard",
+    "/api/prices",
+    "/api/timeline",
+  ];
   const routes = Object.fromEntries(
     paths.map((path) => [path, (query: URLSearchParams) => answers[path]?.(query) ?? Promise.resolve(null)]),
   );

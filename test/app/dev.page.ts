@@ -28,12 +28,12 @@ describe("A visitor of breakwater dev", function () {
   const open = (name: string | RegExp): Promise<void> => page.getByRole("link", { name }).first().click();
   const listProcesses = (): string => execFileSync("ps", ["-eo", "args"], { encoding: "utf8" });
 
-  const findRow = (symbol: string): Locator => page.getByRole("row", { name: new RegExp(`^${symbol}`) });
+  const findRow = (symbol: string): Locator => page.getByRole("listitem", { name: symbol, exact: true });
 
-  /** Score and LTV in an asset's row of the markets. */
+  /** Score and LTV in an asset's card of the markets. */
   async function readRow(symbol: string): Promise<{ readonly score: number; readonly ltv: number }> {
-    const cells = await findRow(symbol).locator("td b").allInnerTexts();
-    return { score: Number.parseFloat(cells[0]!), ltv: Number.parseFloat(cells[1]!) };
+    const [, score, ltv] = /Fall risk\s(\d+)[^]*LTV\s([\d.]+)/.exec(await findRow(symbol).innerText())!;
+    return { score: Number(score), ltv: Number(ltv) };
   }
 
   async function readStakedRate(): Promise<number> {
@@ -75,6 +75,10 @@ describe("A visitor of breakwater dev", function () {
     await page.goto(dev.pageUrl);
     await see("Connected: 0x7099…79C8");
     await expectHealthyLedger();
+    await see("No market is at risk now");
+    await open("Markets");
+    await see("The pool is calm");
+    await see("All of the debt was judged (38 loans)");
     await open("Record");
     await see("move a price and skip a day");
     await open("Votes");
@@ -113,7 +117,7 @@ describe("A visitor of breakwater dev", function () {
 
     await open("Markets");
     await findRow("WBTC")
-      .filter({ hasText: /75\.0\s%$/ })
+      .filter({ hasText: /LTV75\.0\s%/ })
       .waitFor();
 
     expect(await dev.propose())
@@ -135,6 +139,7 @@ describe("A visitor of breakwater dev", function () {
     await press("Move the price");
     await see("3 hours have passed");
     await page.getByText(/USD\s[\d,.]+/.exec(calmRow)![0]).waitFor({ state: "detached" });
+    await see("The pool is in danger");
     const crashed = await readRow("WETH");
     expect(crashed.score).to.be.above(calm.score);
     expect(crashed.ltv).to.be.below(calm.ltv);
@@ -146,10 +151,10 @@ describe("A visitor of breakwater dev", function () {
     await see("no liquidation");
 
     await open("Markets");
-    await page.getByLabel("Asset").selectOption("LINK");
+    await page.getByRole("complementary").getByLabel("Asset").selectOption("LINK");
     await press("Stick the feed");
-    await page.getByRole("row", { name: /^LINK.*Frozen/ }).waitFor();
-    expect(await page.getByRole("row", { name: /Frozen/ }).count()).to.equal(1);
+    await findRow("LINK").getByText("Frozen").waitFor();
+    expect(await page.locator("li.asset", { hasText: "Frozen" }).count()).to.equal(1);
     await expectUsable(page);
     expect(errors).to.deep.equal([]);
   });
@@ -185,7 +190,7 @@ describe("A visitor of breakwater dev", function () {
     await press("Skip to the vote's next stage");
     await see("LINK” is over.");
 
-    await page.getByLabel("Asset").selectOption("WETH");
+    await page.getByRole("complementary").getByLabel("Asset").selectOption("WETH");
     await press("Move the price");
     await see("3 hours have passed");
     await see(/condition fails/);
@@ -197,7 +202,7 @@ describe("A visitor of breakwater dev", function () {
   it("sticks and releases the feed of wstETH with that of ether", async () => {
     await open("Markets");
     await press("Stick the feed");
-    await page.getByRole("row", { name: /^wstETH.*Frozen/ }).waitFor();
+    await findRow("wstETH").getByText("Frozen").waitFor();
     expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
 
     const stuckPrice = /USD\s[\d,.]+/.exec(await findRow("WETH").innerText())![0];
@@ -209,7 +214,7 @@ describe("A visitor of breakwater dev", function () {
 
   it("drops a price and skips a day, and sees the CNN and the Transformer judged on the fall", async () => {
     await open("Record");
-    await page.getByLabel("Asset").selectOption("WBTC");
+    await page.getByRole("complementary").getByLabel("Asset").selectOption("WBTC");
     await press("Move the price");
     await see("3 hours have passed");
     const fall = page.getByRole("row", { name: /^WBTC fell/ });

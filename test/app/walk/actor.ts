@@ -43,7 +43,7 @@ export class Actor {
   /** Resolves with the panel's news. */
   async changeFeed(button: string, symbol: string, percent = 0): Promise<string> {
     await this.#open("markets");
-    await this.#page.getByLabel("Asset").selectOption(symbol);
+    await this.#page.getByRole("complementary").getByLabel("Asset").selectOption(symbol);
     await this.#page.getByLabel("Change in %").fill(String(percent));
 
     return this.#pressInPanel(button);

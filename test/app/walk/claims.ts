@@ -1,5 +1,5 @@
 // What a screen claims in its visible text. This is the only file of the walk that knows the screens' sentences.
-// It also understands those of release 0.6.0, so that the walk can be tried on a web app with known faults.
+// Apart from Markets, it also understands those of release 0.6.0, so that the walk can be tried on a web app with known faults.
 
 /** Null where the text says nothing of it. */
 export type Claim = string | null;
@@ -21,7 +21,13 @@ export type VoteClaims = Readonly<
     Claim
   >
 >;
-export type MarketClaims = Readonly<Record<"ltv" | "frozen", Claim>>;
+export type MarketClaims = Readonly<Record<"ltv" | "frozen" | "change" | "supplied" | "supplyCap", Claim>>;
+export type PoolClaims = Readonly<
+  Record<
+    "verdict" | "supplied" | "borrowed" | "judged" | "liquidated" | "badDebt" | "explainedFreezes",
+    Claim
+  >
+>;
 export type LoanClaims = Readonly<Record<"health" | "healthAtReference" | "protection" | "chance", Claim>>;
 export type PanelClaims = Readonly<Record<"executable" | "defeatedByGate", Claim>>;
 
@@ -54,10 +60,24 @@ export const readVoteClaims = (text: string): VoteClaims => ({
   ltvAsOf: find(text, /What its calls d\w+, as of (\d+ \w+, \d\d:\d\d) UTC/),
 });
 
-/** Of a row of Markets: its first cell, and its last. */
-export const readMarketClaims = (assetText: string, ltvText: string): MarketClaims => ({
-  ltv: find(ltvText, /^ ?([\d.]+) %/, /(not known)/),
-  frozen: find(assetText, /(Frozen)/),
+/** Of an asset's card in Markets. */
+export const readMarketClaims = (text: string): MarketClaims => ({
+  ltv: find(text, /LTV ([\d.]+) %/),
+  frozen: find(text, /(Frozen)/),
+  change: find(text, /([−+]?[\d.]+) % in a day/),
+  supplied: find(text, /Supplied USD (\S+)/),
+  supplyCap: find(text, /Supply cap (\d+) % used/),
+});
+
+/** Of the first screen of Markets. */
+export const readPoolClaims = (text: string): PoolClaims => ({
+  verdict: find(text, /The pool (is calm|is in danger|needs attention)/),
+  supplied: find(text, /Supplied USD (\S+)/),
+  borrowed: find(text, /Borrowed USD (\S+)/),
+  judged: find(text, /All of the debt was judged \((\d+) loans/),
+  liquidated: find(text, /Liquidated, USD (\S+ \S+ \S+)/),
+  badDebt: find(text, /Bad debt, USD (\S+ \S+ \S+)/),
+  explainedFreezes: find(text, /(\w+) is frozen Since \d/),
 });
 
 export function readLoanClaims(text: string): LoanClaims {

@@ -12,7 +12,7 @@ const HEALTH_DRIFT = 1e-4;
 const SERVED_HEALTH = 1.05;
 
 /** The contradiction in a sentence, or nothing if the claim is one of those that are true. */
-function check(topic: string, claim: Claim, truths: readonly Claim[], reason = ""): string[] {
+export function check(topic: string, claim: Claim, truths: readonly Claim[], reason = ""): string[] {
   if (truths.includes(claim)) return [];
 
   const quote = (one: Claim): string => (one === null ? "nothing" : `"${one}"`);

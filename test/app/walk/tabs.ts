@@ -1,9 +1,10 @@
 import type { Browser, Locator, Page } from "playwright-core";
 import { VISITOR } from "../../../scripts/dev/accounts.ts";
-import { readLoanClaims, readMarketClaims, readVoteClaims } from "./claims.ts";
+import { readLoanClaims, readMarketClaims, readPoolClaims, readVoteClaims } from "./claims.ts";
 import { compareLoan, compareMarket, compareTimeline, compareVote } from "./compare.ts";
 import type { Contracts } from "./contracts.ts";
 import type { Facts, VoteFacts } from "./facts.ts";
+import { comparePool, compareReserve, readPoolFacts } from "./pool.ts";
 
 /** Each open tab costs the nodes' machine some work. Later proposals are seen on their cards. */
 const MOST_VOTE_TABS = 5;
@@ -98,22 +99,22 @@ export class OpenTabs {
     return (await Promise.all(facts.votes.slice(0, MOST_VOTE_TABS).map(compare))).flat();
   }
 
-  async #compareMarkets({ markets }: Facts): Promise<string[]> {
+  async #compareMarkets(facts: Facts): Promise<string[]> {
     const page = await this.#findTab("markets");
+    const pool = await readPoolFacts(this.#contracts, facts);
+    const firstScreen = readPoolClaims(await readText(page.locator(".headline, .pair")));
 
-    const compared = markets.map(async (market) => {
-      const row = page
-        .getByRole("row")
-        .filter({ has: page.getByRole("link", { name: market.symbol, exact: true }) });
-      const claims = readMarketClaims(
-        await readText(row.locator("th")),
-        await readText(row.locator("td:last-child")),
-      );
+    const compared = pool.reserves.map(async (reserve) => {
+      const card = page.getByRole("listitem", { name: reserve.symbol, exact: true });
+      const claims = readMarketClaims(await readText(card));
 
-      return label(`The row of ${market.symbol}`, compareMarket(claims, market));
+      return label(`The card of ${reserve.symbol}`, [
+        ...compareMarket(claims, reserve),
+        ...compareReserve(claims, reserve),
+      ]);
     });
 
-    return (await Promise.all(compared)).flat();
+    return [...label("Markets", comparePool(firstScreen, pool)), ...(await Promise.all(compared)).flat()];
   }
 
   async #compareLoan({ loan }: Facts): Promise<string[]> {

@@ -1,0 +1,180 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Hex } from "../../committee/lib/hex.ts";
+import type { TimelineState } from "../../committee/page/timeline/types.ts";
+import { markOf } from "../acts.tsx";
+import { currentScoreOf, levelOf } from "../at-risk.ts";
+import { StackedCharts } from "../chart.tsx";
+import type { Mark, Pane } from "../chart.tsx";
+import { askSoon, wordsOf } from "../feeds.ts";
+import type { Past, Shown } from "../feeds.ts";
+import { chanceOf, exactly, price, withNames } from "../format.ts";
+import { nameRisk } from "./asset-card.tsx";
+import { listLtvs } from "./ltvs.ts";
+import type { AssetView } from "./pools.ts";
+
+interface Props extends Pick<AssetView, "markets" | "ltv" | "priceUsd"> {
+  /** Undefined for a whole pool, and in a recording. */
+  readonly place: Readonly<Record<"pool" | "asset", Hex>> | undefined;
+  readonly shown: Shown;
+  readonly newestId: string;
+}
+
+/** A month of an asset. */
+interface Month {
+  /** One for each market. */
+  readonly pasts: readonly Past[];
+  readonly prices: Pick<Past, "times" | "pricesUsd"> | undefined;
+  readonly timeline: TimelineState | undefined;
+}
+
+const HOUR = 3_600;
+const DAY = 24 * HOUR;
+const PERIODS = { Day: DAY, Week: 7 * DAY, Month: 30 * DAY };
+const MOST_ENTRIES = 2_000;
+
+async function readMonth({ markets, place, shown }: Props, signal: AbortSignal): Promise<Month> {
+  const query = new URLSearchParams(place).toString();
+  const from = Math.floor(shown.now) - PERIODS.Month;
+  const hasPrices = markets[0]?.kind === "price";
+
+  const [pasts, prices, timeline] = await Promise.all([
+    Promise.all(markets.map(({ id }) => shown.readPast(id, signal))),
+    place && !hasPrices ? askSoon<Past>(`/api/prices?${query}`, signal).catch(() => undefined) : undefined,
+    place &&
+      askSoon<TimelineState>(`/api/timeline?${query}&from=${from}&limit=${MOST_ENTRIES}`, signal).catch(
+        () => undefined,
+      ),
+  ]);
+
+  return { pasts, prices: hasPrices ? pasts[0] : prices, timeline };
+}
+
+/** Price, risk, LTV and actions on one time axis. */
+export function History(props: Props) {
+  const { markets, shown, newestId, place } = props;
+  const [period, setPeriod] = useState(PERIODS.Week);
+  const [month, setMonth] = useState<Month | string>("Reading...");
+  const isWhole = typeof month !== "string" && (place === undefined || month.timeline?.completeSince != null);
+
+  useEffect(() => {
+    const stop = new AbortController();
+    readMonth(props, stop.signal).then(setMonth, (error: unknown) => {
+      if (!stop.signal.aborted) setMonth(wordsOf(error));
+    });
+
+    return () => {
+      stop.abort();
+    };
+  }, [markets[0]?.score?.observedAt, newestId, Math.floor(shown.now / 60)]);
+
+  return (
+    <section class="panel">
+      <div class="asset-head">
+        <h2>History</h2>
+        <div class="periods">
+          {Object.entries(PERIODS).map(([name, seconds]) => (
+            <button
+              key={name}
+              type="button"
+              class={seconds === period ? undefined : "quiet"}
+              aria-pressed={seconds === period}
+              onClick={() => {
+                setPeriod(seconds);
+              }}
+            >
+              {name}
+            </button>
+          ))}
+        </div>
+      </div>
+      {typeof month === "string" ? <p>{month}</p> : <Charts {...props} month={month} period={period} />}
+      {typeof month !== "string" && !isWhole && (
+        <p class="doubt">This node has not read all actions, so some may be missing here.</p>
+      )}
+    </section>
+  );
+}
+
+/** The full hours of a period, and then its end. A recording begins with its first hour. */
+function listTimes({ state, player }: Shown, period: number): number[] {
+  const end = state.block.time;
+  const first = Math.ceil(Math.max(end - period, player?.run.hours[0]?.hour ?? 0) / HOUR);
+
+  return [...Array.from({ length: Math.ceil(end / HOUR) - first }, (_, i) => (first + i) * HOUR), end];
+}
+
+const formatTick = (value: number): string => value.toLocaleString("en-US", { maximumSignificantDigits: 6 });
+const formatPercentTick = (bps: number): string => `${formatTick(bps / 100)}\u00a0%`;
+
+function Charts({
+  markets,
+  ltv,
+  priceUsd,
+  shown,
+  month,
+  period,
+}: Props & { readonly month: Month; readonly period: number }) {
+  const { pasts, prices, timeline } = month;
+  const times = listTimes(shown, period);
+  const hours = times.slice(0, -1);
+
+  const align = (own: readonly number[] = [], values: readonly (number | null)[] = []): (number | null)[] => {
+    const byTime = new Map(own.map((time, i) => [time, values[i]]));
+    return hours.map((time) => byTime.get(time) ?? null);
+  };
+  const drawLevel = (name: string, bps: number | null): Pane["lines"] =>
+    bps === null ? [] : [{ name, tone: "level", values: times.map(() => bps) }];
+
+  const panes = markets.map((market, i): Pane => {
+    const score = currentScoreOf(market, { ...shown.state, now: shown.now });
+    const values = [...align(pasts[i]?.times, pasts[i]?.scoresBps), score?.scoreBps ?? null];
+
+    return {
+      lines: [
+        { name: nameRisk(market.kind), tone: "first", values },
+        ...drawLevel("Alarm level", levelOf(market)),
+      ],
+      format: (bps) => chanceOf(market, bps)[0],
+      tick: formatPercentTick,
+      includes: [0, 5_00],
+    };
+  });
+
+  if (priceUsd !== null) {
+    const values = [...align(prices?.times, prices?.pricesUsd), priceUsd];
+    const includes = [0.98 * priceUsd, 1.02 * priceUsd];
+    panes.unshift({
+      lines: [{ name: "Price", tone: "first", values }],
+      format: price,
+      tick: formatTick,
+      includes,
+    });
+  }
+
+  if (ltv !== null && timeline !== undefined) {
+    const values = [...listLtvs(hours, timeline, ltv.nowBps), ltv.nowBps];
+    const lines = [
+      { name: "LTV", tone: "first", values } as const,
+      ...drawLevel("Normal", ltv.calmBps || null),
+    ];
+    panes.push({
+      lines,
+      format: exactly,
+      tick: formatPercentTick,
+      includes: [ltv.calmBps - 2_00],
+      isStepped: true,
+    });
+  }
+
+  return <StackedCharts times={times} panes={panes} marks={listMarks({ markets, shown }, timeline)} />;
+}
+
+function listMarks(
+  { markets, shown }: Pick<Props, "markets" | "shown">,
+  timeline: TimelineState | undefined,
+): Mark[] {
+  if (timeline === undefined)
+    return shown.state.acts.filter((act) => markets.some(({ id }) => id === act.marketId)).map(markOf);
+
+  return timeline.entries.toReversed().map(({ time, action }) => ({ time, text: withNames(action, {}) }));
+}

@@ -1,0 +1,82 @@
+// How grave a score, a move of a price or an asset's whole state is. Colours and the verdict both follow these.
+import { isOpen } from "../../committee/jobs/tripwires/types.ts";
+import type { AlertState } from "../../committee/jobs/tripwires/types.ts";
+import type { Restriction } from "../../committee/page/timeline/types.ts";
+import type { MarketState, PageState } from "../../committee/page/types.ts";
+import { currentScoreOf, isAtRisk, stopOf } from "../at-risk.ts";
+import type { AssetView, PoolView } from "./pools.ts";
+
+/** The gravest first. Each is also a class of the style sheet. */
+const LEVELS = ["danger", "unknown", "caution", "calm"] as const;
+export type Level = (typeof LEVELS)[number];
+
+export type Moment = Pick<PageState, "committee" | "tripwires"> & { readonly now: number };
+
+export const compareLevels = (a: Level, b: Level): number => LEVELS.indexOf(a) - LEVELS.indexOf(b);
+
+/** The steward's lower bands are entered on calm days too, so only the upper half calls for caution. */
+export const findCautionBps = ({ bandsBps = [] }: MarketState): number | undefined =>
+  bandsBps[Math.floor(bandsBps.length / 2)];
+
+export function rateScore(market: MarketState, moment: Moment): Level {
+  const score = currentScoreOf(market, moment);
+  if (score === null) return "unknown";
+
+  const isHigh = isAtRisk({ ...market, rung: null }, moment);
+  if (isHigh === true) return "danger";
+
+  return isHigh === null || score.scoreBps + score.spreadBps >= (findCautionBps(market) ?? Infinity)
+    ? "caution"
+    : "calm";
+}
+
+/** A fall of so much within a day is a crash, and half of it calls for caution. */
+const CRASH_BPS = { stablecoin: 2_00, other: 10_00 };
+
+export function rateMove({ name, changeBps }: AssetView): Level {
+  if (changeBps === null) return "unknown";
+
+  const crashBps = /USD|DAI|GHO|FRAX/i.test(name) ? CRASH_BPS.stablecoin : CRASH_BPS.other;
+  if (-changeBps >= crashBps) return "danger";
+
+  return -changeBps >= crashBps / 2 ? "caution" : "calm";
+}
+
+/** Lower limits are everyday work. Anything else stops something that users could do. */
+export const isStop = ({ kind }: Restriction): boolean => kind !== "lowered-ltv" && kind !== "lowered-cap";
+
+export const STOP_NAMES: Readonly<Record<Restriction["kind"], string>> = {
+  paused: "Paused",
+  frozen: "Frozen",
+  "ltv-zero": "No new loans",
+  "borrowing-off": "Borrowing stopped",
+  "lowered-ltv": "LTV cut",
+  "lowered-cap": "Cap cut",
+  other: "Restricted",
+};
+
+/** The gravest thing that is stopped of an asset. */
+export function nameStop({ restrictions, markets }: AssetView): string | undefined {
+  const stop = restrictions.find(isStop);
+
+  return stop === undefined ? markets.map(stopOf).find((name) => name !== null) : STOP_NAMES[stop.kind];
+}
+
+export const listOpenAlerts = ({ address }: PoolView, { tripwires }: Moment): AlertState[] =>
+  (tripwires?.alerts ?? []).filter((alert) => isOpen(alert) && alert.pool === (address ?? alert.pool));
+
+export const hasAlert = (pool: PoolView, { address, name }: AssetView, moment: Moment): boolean =>
+  listOpenAlerts(pool, moment).some((alert) =>
+    address === undefined
+      ? alert.name === name
+      : [alert.asset, ...(alert.blindAssets ?? [])].includes(address),
+  );
+
+export function rateAsset(pool: PoolView, asset: AssetView, moment: Moment): Level {
+  if (hasAlert(pool, asset, moment)) return "danger";
+
+  const levels = [rateMove(asset), ...asset.markets.map((market) => rateScore(market, moment))];
+  if (nameStop(asset) !== undefined) levels.push("caution");
+
+  return levels.sort(compareLevels)[0] ?? "unknown";
+}

@@ -1,0 +1,134 @@
+// Joins what the committee scores with what the pools hold, by pool and by asset.
+import type {
+  CollateralFigures,
+  DashboardState,
+  PoolOverview,
+  ReserveState,
+  Trend,
+} from "../../committee/page/dashboard/types.ts";
+import type { Restriction, TimelineEntry, TimelineState } from "../../committee/page/timeline/types.ts";
+import type { MarketState } from "../../committee/page/types.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { isAddress, withNames } from "../format.ts";
+
+export interface Sources {
+  readonly markets: readonly MarketState[];
+  /** Null while they are unread, and in a recording. */
+  readonly dashboard: DashboardState | null;
+  readonly timeline: TimelineState | null;
+}
+
+export interface PoolView {
+  /** Recordings name no pool. */
+  readonly address: Hex | undefined;
+  /** Undefined if the node does not read this pool's loans. */
+  readonly overview: PoolOverview | undefined;
+  readonly assets: readonly AssetView[];
+  /** The scores of the pool as a whole. */
+  readonly scores: readonly MarketState[];
+  /** Null if they are unknown. */
+  readonly restrictions: readonly Restriction[] | null;
+  readonly lastAction: TimelineEntry | undefined;
+}
+
+export interface AssetView {
+  /** What names its page. */
+  readonly id: string;
+  readonly name: string;
+  readonly address: Hex | undefined;
+  /** One of each kind, that of the price first. */
+  readonly markets: readonly MarketState[];
+  /** Of the first market. */
+  readonly trend: Trend | undefined;
+  readonly reserve: ReserveState | undefined;
+  readonly loans: CollateralFigures | undefined;
+  readonly priceUsd: number | null;
+  /** Within a day. */
+  readonly changeBps: number | null;
+  readonly ltv: MarketState["ltv"];
+  readonly restrictions: readonly Restriction[];
+}
+
+export const KINDS = ["price", "peg", "pool", "liquidity"] as const;
+
+const isOfWholePool = ({ kind, asset, name }: MarketState): boolean =>
+  kind === "pool" && asset === undefined && isAddress(name);
+
+export function listPools(sources: Sources): PoolView[] {
+  const { markets, dashboard, timeline } = sources;
+  const addresses = new Set([
+    ...markets.map(({ target }) => target),
+    ...(dashboard?.pools ?? []).map(({ pool }) => pool),
+  ]);
+
+  return [...addresses].map((address) => {
+    const own = markets.filter(({ target }) => target === address);
+    const pool = {
+      address,
+      overview: dashboard?.pools.find((one) => one.pool === address),
+      scores: own.filter(isOfWholePool),
+      restrictions: timeline?.restrictions?.filter((one) => one.pool === address) ?? null,
+      lastAction: timeline?.entries.find((one) => one.pool === address),
+    };
+
+    return {
+      ...pool,
+      assets: listAssets(
+        pool,
+        own.filter((market) => !isOfWholePool(market)),
+        sources,
+      ),
+    };
+  });
+}
+
+function listAssets(
+  pool: Omit<PoolView, "assets">,
+  scored: readonly MarketState[],
+  { dashboard }: Sources,
+): AssetView[] {
+  const reserves = pool.overview?.totals.last?.reserves ?? [];
+  const byAsset = Map.groupBy(scored, ({ asset, name }) => asset ?? name);
+
+  return [...new Set([...byAsset.keys(), ...reserves.map(({ asset }) => asset)])].map((key) => {
+    const markets = (byAsset.get(key) ?? []).toSorted(
+      (a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
+    );
+    const [first] = markets;
+    const reserve = reserves.find(({ asset }) => asset === key);
+    const address = reserve?.asset ?? first?.asset;
+    const trend = first && dashboard?.trends[first.id];
+    const poolLtv = reserve?.ltvBps == null ? null : { nowBps: reserve.ltvBps, calmBps: reserve.ltvBps };
+
+    return {
+      id: first === undefined ? `${pool.address ?? ""}-${key}` : encodeURIComponent(first.id),
+      name: withNames(reserve?.name ?? first?.name ?? key, {}),
+      address,
+      markets,
+      trend,
+      reserve,
+      loans: address && pool.overview?.loans.last?.collaterals[address],
+      ...findPrice(first, trend, reserve),
+      ltv: markets.find(({ ltv }) => ltv !== null)?.ltv ?? poolLtv,
+      restrictions: pool.restrictions?.filter(({ asset }) => asset === address) ?? [],
+    };
+  });
+}
+
+function findPrice(
+  market: MarketState | undefined,
+  trend: Trend | undefined,
+  reserve: ReserveState | undefined,
+): Pick<AssetView, "priceUsd" | "changeBps"> {
+  if (market?.kind !== "price")
+    return { priceUsd: reserve?.priceUsd ?? null, changeBps: reserve?.changeBps ?? null };
+
+  const { priceUsd } = market;
+  const dayAgoUsd = trend?.dayAgoUsd ?? null;
+
+  return {
+    priceUsd,
+    changeBps:
+      priceUsd === null || dayAgoUsd === null ? null : Math.round(100_00 * (priceUsd / dayAgoUsd - 1)),
+  };
+}

@@ -1,0 +1,261 @@
+// The answer to "Is the pool in danger?". A pool is calm only if nothing is wrong and nothing is unknown.
+import type { AlertState } from "../../committee/jobs/tripwires/types.ts";
+import type { MarketState } from "../../committee/page/types.ts";
+import { currentScoreOf } from "../at-risk.ts";
+import { chanceOf, exactly, listNames, percent, price, span, titleOf, usd } from "../format.ts";
+import { STOP_NAMES, compareLevels, listOpenAlerts, nameStop, rateMove, rateScore } from "./levels.ts";
+import type { Level, Moment } from "./levels.ts";
+import type { AssetView, PoolView } from "./pools.ts";
+
+export interface Verdict {
+  readonly level: Level;
+  readonly title: string;
+  /** The gravest first. */
+  readonly findings: readonly string[];
+}
+
+export interface Situation extends Moment {
+  /** Whether the node has stopped answering, or sees no new blocks. */
+  readonly isOutdated: boolean;
+  readonly isRecording: boolean;
+}
+
+type Finding = readonly [Level, string];
+
+const TITLES: Readonly<Record<Level, string>> = {
+  danger: "The pool is in danger",
+  unknown: "The pool's risk is unknown",
+  caution: "The pool needs attention",
+  calm: "The pool is calm",
+};
+
+/** Shares of the pool's debt. The first is also the loss that the example guardian acts on. */
+const NOTABLE_LOSS = 0.001;
+const NOTABLE_DEBT = 0.01;
+/** A pool is read once a minute. */
+export const OLD_READING_S = 600;
+const MOST_NAMED = 4;
+
+export function judgePool(pool: PoolView, situation: Situation): Verdict {
+  const findings = [
+    ...(situation.isOutdated
+      ? [["unknown", "This page gets no news from the node or the chain."] as const]
+      : []),
+    ...findAlerts(pool, situation),
+    ...findFalls(pool),
+    ...findLosses(pool),
+    ...findStops(pool, situation),
+    ...findScores(pool, situation),
+    ...(situation.isRecording ? [] : findGaps(pool, situation)),
+  ].sort(([a], [b]) => compareLevels(a, b));
+
+  const level = findings[0]?.[0] ?? "calm";
+  const isScored = pool.scores.length > 0 || pool.assets.some(({ markets }) => markets.length > 0);
+  const allClear = `No major collateral has fallen sharply in a day${isScored ? ", and the forecast risk is low." : ". This node has no forecast."}`;
+
+  return {
+    level,
+    title: TITLES[level],
+    findings: level === "calm" ? [allClear] : findings.map(([, text]) => text),
+  };
+}
+
+function nameSome(all: readonly { readonly name: string }[]): string {
+  const names = [...new Set(all.map(({ name }) => name))];
+
+  return listNames(
+    names.length > MOST_NAMED
+      ? [...names.slice(0, MOST_NAMED - 1), `${names.length - MOST_NAMED + 1} more`]
+      : names,
+  );
+}
+
+/** Whether so much debt rests on these assets together that they matter to the whole pool. If that is unknown, they do. */
+function isNotable(assets: readonly AssetView[], { overview }: PoolView): boolean {
+  const figures = overview?.loans.last;
+  if (figures == null) return assets.length > 0;
+
+  return (
+    assets.length > 0 &&
+    sumBacked(assets) + (1 - figures.judgedShare) * figures.debtUsd >= NOTABLE_DEBT * figures.debtUsd
+  );
+}
+
+const sumBacked = (assets: readonly AssetView[]): number =>
+  assets.reduce((sum, { loans }) => sum + (loans?.backedUsd ?? 0), 0);
+
+function describeBacked(assets: readonly AssetView[]): string {
+  const backedUsd = sumBacked(assets);
+
+  return backedUsd === 0
+    ? ""
+    : ` ${assets.length === 1 ? "It backs" : "They back"} ${usd(backedUsd)} of debt.`;
+}
+
+function findAlerts(pool: PoolView, situation: Situation): Finding[] {
+  const alerts = listOpenAlerts(pool, situation);
+  const assets = pool.assets.filter(({ address }) => alerts.some(({ asset }) => asset === address));
+  const outflow = situation.tripwires?.outflows?.find((one) => one.pool === pool.address)?.alert;
+
+  return [
+    ...(alerts.length > 0 ? [["danger", describeAlerts(alerts) + describeBacked(assets)] as const] : []),
+    ...(outflow ? [["danger", `${usd(outflow.usd)} left the pool unusually fast.`] as const] : []),
+  ];
+}
+
+function describeAlerts(alerts: readonly AlertState[]): string {
+  const { name, prices, rule } = alerts.find((alert) => alert.prices !== undefined) ?? {};
+  if (prices === undefined) return `A safety check has raised an alert for ${nameSome(alerts)}.`;
+
+  const reference = rule === "price-jump" ? "it has just jumped from" : "it trades at";
+  const others = alerts.filter((alert) => alert.name !== name);
+  const more = others.length === 0 ? "" : ` There is an alert for ${nameSome(others)} too.`;
+
+  return `The pool values ${name ?? ""} at ${price(prices.poolUsd)}, but ${reference} ${price(prices.referenceUsd)}.${more}`;
+}
+
+function findFalls(pool: PoolView): Finding[] {
+  return (["danger", "caution"] as const).flatMap((level): Finding[] => {
+    const fallen = pool.assets.filter((asset) => rateMove(asset) === level);
+    const matters = isNotable(fallen, pool);
+    if (fallen.length === 0 || (level === "caution" && !matters)) return [];
+
+    const falls = fallen.map(({ changeBps }) => -(changeBps ?? 0));
+    const range = new Set([percent(Math.min(...falls)), percent(Math.max(...falls))]);
+
+    return [
+      [
+        matters ? level : "caution",
+        `${nameSome(fallen)} fell ${[...range].join(" to ")} in a day.${describeBacked(fallen)}`,
+      ],
+    ];
+  });
+}
+
+function findLosses({ overview }: PoolView): Finding[] {
+  const figures = overview?.loans.last;
+  if (figures == null) return [];
+
+  const { debtUsd, dueUsd, badDebtUsd, oldBadDebtUsd, falls } = figures;
+  const newUsd = badDebtUsd - oldBadDebtUsd;
+  const findings: Finding[] = [];
+
+  if (badDebtUsd > NOTABLE_LOSS * debtUsd) {
+    const isGrave = newUsd > NOTABLE_LOSS * debtUsd || badDebtUsd > NOTABLE_DEBT * debtUsd;
+    findings.push([
+      isGrave ? "danger" : "caution",
+      `${usd(badDebtUsd)} of debt is not covered by collateral.`,
+    ]);
+  }
+  if (dueUsd > NOTABLE_DEBT * debtUsd)
+    findings.push(["danger", `${usd(dueUsd)} of debt can be liquidated now.`]);
+
+  const [least] = falls;
+  if (least !== undefined && least.badDebtUsd > NOTABLE_DEBT * debtUsd)
+    findings.push([
+      "caution",
+      `A fall of ${percent(least.fallBps)} would leave ${usd(least.badDebtUsd)} of bad debt.`,
+    ]);
+
+  return findings;
+}
+
+function findStops({ assets }: PoolView, { now }: Situation): Finding[] {
+  const stopped = assets.filter((asset) => nameStop(asset) !== undefined);
+  const [only] = stopped;
+  if (only === undefined) return [];
+
+  const [restriction] = only.restrictions;
+  const since =
+    stopped.length === 1 && restriction?.cause ? ` It began ${span(now - restriction.cause.time)} ago.` : "";
+
+  return [["caution", `Lending is restricted for ${nameSome(stopped)}.${since}`]];
+}
+
+function findScores({ assets, scores }: PoolView, situation: Situation): Finding[] {
+  const markets = [...assets.flatMap((asset) => asset.markets), ...scores];
+  const byLevel = Map.groupBy(markets, (market) => rateScore(market, situation));
+
+  const raised = (["danger", "caution"] as const).flatMap((level): Finding[] => {
+    const [highest, ...others] = (byLevel.get(level) ?? []).toSorted(
+      (a, b) => (b.score?.scoreBps ?? 0) - (a.score?.scoreBps ?? 0),
+    );
+    if (highest === undefined) return [];
+
+    const [chance] = chanceOf(highest, highest.score?.scoreBps ?? 0);
+    const more =
+      others.length === 0
+        ? ""
+        : ` So ${others.length === 1 ? "is 1 more score" : `are ${others.length} more scores`}.`;
+
+    return [
+      [
+        level,
+        `${titleOf(highest)} is ${level === "danger" ? "at its alarm level" : "raised"}: ${chance}.${more}`,
+      ],
+    ];
+  });
+
+  return [...raised, ...findSilence(markets, situation)];
+}
+
+function findSilence(markets: readonly MarketState[], situation: Situation): Finding[] {
+  const { committee, now } = situation;
+  const unscored = markets.filter((market) => currentScoreOf(market, situation) === null);
+  const newest = Math.max(...markets.map(({ score }) => score?.observedAt ?? 0));
+
+  if (unscored.length > 0 && unscored.length === markets.length) {
+    const since = newest === 0 ? "yet" : `for ${span(now - newest)}`;
+    return [
+      [
+        "unknown",
+        `The committee that forecasts the risk has given no score ${since}, so the limits on loans do not follow the market.`,
+      ],
+    ];
+  }
+  if (markets.length > 0 && committee.round?.outcome === "no-quorum")
+    return [
+      [
+        "unknown",
+        `Only ${committee.round.members.length} of ${committee.needed} needed nodes answered in the last round of scores.`,
+      ],
+    ];
+
+  return unscored.length === 0
+    ? []
+    : [["unknown", `${unscored.length} of ${markets.length} scores are missing or outdated.`]];
+}
+
+function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
+  const { address, overview, assets, restrictions } = pool;
+  const figures = overview?.loans.last;
+  const unpriced = assets.filter(({ changeBps }) => changeBps === null);
+
+  const gaps = [
+    figures == null && "This node has not read the pool's loans.",
+    figures != null &&
+      now - figures.time >= OLD_READING_S &&
+      `The loans were last read ${span(now - figures.time)} ago.`,
+    figures != null &&
+      figures.judgedShare < 1 - NOTABLE_DEBT &&
+      `Only ${describeShare(figures.judgedShare)} of the debt could be judged.`,
+    overview !== undefined &&
+      now - (overview.totals.last?.time ?? 0) >= OLD_READING_S &&
+      "The pool's prices and totals could not be read.",
+    isNotable(unpriced, pool) && `The price change of ${nameSome(unpriced)} is unknown.`,
+    restrictions === null && "This node has not read which restrictions are in force.",
+    tripwires?.uncheckedPools?.some((one) => one === address) === true &&
+      "The pool's prices have not been checked yet.",
+  ];
+
+  return gaps.filter((gap) => gap !== false).map((gap) => ["unknown", gap]);
+}
+
+/** Rounded down, so that a part is never called the whole. */
+export const describeShare = (share: number): string => exactly(Math.floor(share * 1e3) * 10);
+
+/** Names every restriction in a few words, such as "Frozen: LINK" and "LTV cut: WETH and wstETH". */
+export const summarizeRestrictions = ({ restrictions }: PoolView): string[] =>
+  [...Map.groupBy(restrictions ?? [], ({ kind }) => kind)].map(
+    ([kind, same]) => `${STOP_NAMES[kind]}: ${nameSome(same)}`,
+  );

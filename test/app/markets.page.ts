@@ -1,0 +1,132 @@
+import { expect } from "chai";
+import type { Page } from "playwright-core";
+import type { PageInput } from "../../committee/page/listener.ts";
+import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers } from "./aDashboard.ts";
+import type { Changes } from "./aDashboard.ts";
+import { LOOKS, expectUsable, says, textOf, visit } from "./browser.ts";
+
+const HOUR = 3_600;
+
+function createRoutes(changes: Changes): PageInput["routes"] {
+  const { state, dashboard, timeline } = someAnswers(changes);
+  const times = Array.from({ length: 720 }, (_, i) => (Math.floor(state.block.time / HOUR) - 719 + i) * HOUR);
+  const past = { times, scoresBps: times.map(() => 25_00), pricesUsd: times.map(() => 2_100) };
+
+  return {
+    "/api/state": () => Promise.resolve(state),
+    "/api/dashboard": () => Promise.resolve(dashboard),
+    "/api/timeline": (query) =>
+      Promise.resolve({ ...timeline, entries: timeline.entries.slice(0, Number(query.get("limit") ?? 20)) }),
+    "/api/history": () => Promise.resolve(past),
+    "/api/prices": () => Promise.resolve(past),
+  };
+}
+
+async function expectOnFirstScreen(page: Page, text: string): Promise<void> {
+  await says(page, text);
+  const { y, height } = (await page.getByText(text).first().boundingBox())!;
+
+  expect(y + height, text).to.be.at.most(page.viewportSize()!.height);
+}
+
+describe("The tab Markets", () => {
+  const cut = aRestriction(HOUR, { kind: "lowered-ltv", title: "WETH's LTV is cut" });
+  const states: Readonly<Record<string, readonly [Changes, ...texts: string[]]>> = {
+    "on a calm day": [{}, "The pool is calm", "Nothing is frozen"],
+    "after a crash": [
+      { market: { priceUsd: 1_700 }, timeline: { restrictions: [cut] } },
+      "in danger",
+      "WETH fell 15 %",
+      "LTV cut: WETH",
+    ],
+    "with a stuck feed": [
+      { state: aStuckFeed(), timeline: { restrictions: [aRestriction(60)] } },
+      "in danger",
+      "trades at USD 1,700",
+      "Frozen: WETH",
+    ],
+    "twelve days into a freeze": [
+      { timeline: { restrictions: [aRestriction(12 * DAY)] } },
+      "needs attention",
+      "(12 days). The pool's price was",
+      "Only a vote",
+    ],
+    "with a silent committee": [{ scoreAge: DAY }, "risk is unknown", "no score for 1 day"],
+  };
+
+  for (const [when, [changes, ...texts]] of Object.entries(states)) {
+    it(`shows the danger, the stake and what was done on its first screen ${when}`, () =>
+      visit({ path: "markets", routes: createRoutes(changes) }, async (page) => {
+        for (const { viewport, colorScheme } of LOOKS) {
+          await page.setViewportSize(viewport);
+          await page.emulateMedia({ colorScheme });
+
+          for (const text of [...texts, "USD 10M", "1.23M", "74K", "All of the debt was judged"])
+            await expectOnFirstScreen(page, text);
+          await expectUsable(page);
+        }
+      }));
+  }
+
+  it("gives an asset a page with its own title, its loans, the reasons of its score, and one time axis", () => {
+    const action = "Lowered the LTV of WETH from 81.0 % to 80.0 %.";
+    const entries = [anEntry(12 * HOUR, { kind: "ltv", action, ltv: { fromBps: 81_00, toBps: 80_00 } })];
+
+    return visit(
+      {
+        path: "markets",
+        routes: createRoutes({ timeline: { entries } }),
+        viewport: { width: 1280, height: 1200 },
+      },
+      async (page) => {
+        await page.getByRole("link", { name: "WETH" }).click();
+        await says(
+          page,
+          "8.0 percentage points higher than on a calm day, mostly because of the size of today's swings",
+        );
+        await says(page, "USD 2M, 2 loans");
+        await page.getByRole("button", { name: "Day" }).click();
+        await page.getByText("As a table").click();
+        await says(page, "USD 2,100.00");
+        expect(await page.locator(".stacked tbody tr").count()).to.equal(25);
+        expect(await page.title()).to.equal("WETH · Breakwater");
+
+        const plot = page.locator(".u-over").last();
+        const { width } = (await plot.boundingBox())!;
+        await plot.hover({ position: { x: (11.25 / 24) * width, y: 20 } });
+        await page.locator(".marks").getByText(action).waitFor();
+        expect((await page.locator(".legend").allInnerTexts()).join()).to.match(
+          /Price USD\s2,100[^]*Fall risk 25\s%[^]*LTV 81.0/,
+        );
+        await expectUsable(page);
+      },
+    );
+  });
+
+  it("shows the dollars, the caps and the prices on a node without a seat, and no risk score", () => {
+    const state = { markets: [], seatless: { hasLoans: true, hasPools: true } };
+
+    return visit({ path: "markets", routes: createRoutes({ state }) }, async (page) => {
+      for (const text of ["1.23M", "62 % used"]) await says(page, text);
+      expect(await textOf(page)).not.to.include("Fall risk");
+
+      await page.getByRole("link", { name: "WETH" }).click();
+      await page.getByText("As a table").click();
+      await says(page, "USD 2,100.00");
+    });
+  });
+
+  it("lays out only the newest of a year's actions beside 30 markets", () => {
+    const entries = Array.from({ length: 365 * 24 }, (_, hour) => anEntry(hour * HOUR));
+
+    return visit(
+      { path: "markets", routes: createRoutes({ markets: 30, timeline: { entries } }) },
+      async (page) => {
+        await says(page, "the market's USD 1,700");
+
+        expect(await page.locator("li.asset").count()).to.equal(30);
+        expect(await page.locator("main *").count()).to.be.below(2_500);
+      },
+    );
+  });
+});

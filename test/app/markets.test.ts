@@ -1,0 +1,81 @@
+import { expect } from "chai";
+import { listLtvs } from "../../app/markets/ltvs.ts";
+import { listPools } from "../../app/markets/pools.ts";
+import { judgePool } from "../../app/markets/verdict.ts";
+import type { Verdict } from "../../app/markets/verdict.ts";
+import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers } from "./aDashboard.ts";
+import type { Changes } from "./aDashboard.ts";
+
+function judge(changes: Changes, isOutdated = false): Verdict {
+  const { state, ...answers } = someAnswers(changes);
+  const [pool] = listPools({ ...answers, markets: state.markets });
+
+  return judgePool(pool!, { ...state, now: state.block.time, isOutdated, isRecording: false });
+}
+
+describe("The verdict on a pool", () => {
+  const cases: readonly (readonly [when: string, Changes, level: string, words: RegExp])[] = [
+    [
+      "only a lower band trims an LTV",
+      { timeline: { restrictions: [aRestriction(60, { kind: "lowered-ltv" })] } },
+      "calm",
+      /risk is low/,
+    ],
+    ["a collateral crashes", { market: { priceUsd: 1_700 } }, "danger", /WETH fell 15\s%.*USD 3.0 million/],
+    [
+      "an asset crashes that backs no debt",
+      { market: { priceUsd: 1_700 }, loans: { collaterals: {} } },
+      "caution",
+      /WETH fell/,
+    ],
+    ["a stablecoin loses 3 %", { market: { name: "USDC", priceUsd: 1_940 } }, "danger", /USDC fell 3\s%/],
+    ["a feed is stuck", { state: aStuckFeed() }, "danger", /trades at USD\s1,700/],
+    ["bad debt is new", { loans: { badDebtUsd: 9_000 } }, "danger", /USD 9,000 of debt is not covered/],
+    ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],
+    ["score and spread reach the alarm level", { scoreBps: 41_00 }, "danger", /alarm level/],
+    ["they reach an upper band", { scoreBps: 16_00 }, "caution", /raised/],
+    ["a freeze lasts", { timeline: { restrictions: [aRestriction(12 * DAY)] } }, "caution", /12\sdays/],
+    ["the committee is silent", { scoreAge: 5 * 3_600 }, "unknown", /no score for 5\sh/],
+    ["one score is missing", { market: { score: null } }, "unknown", /1 of 2 scores/],
+    ["a price is missing", { market: { priceUsd: null } }, "unknown", /price change of WETH/],
+    ["the loans are unread", { loans: null }, "unknown", /not read the pool's loans/],
+    ["their reading is old", { loans: { time: 1 } }, "unknown", /last read/],
+    ["a part of them is unjudged", { loans: { judgedShare: 0.6 } }, "unknown", /60.0\s% of the debt/],
+    ["the restrictions are unread", { timeline: { restrictions: null } }, "unknown", /which restrictions/],
+    [
+      "a crash meets a silent committee",
+      { market: { priceUsd: 1_700 }, scoreAge: DAY },
+      "danger",
+      /fell.*no score/,
+    ],
+  ];
+
+  for (const [when, changes, level, words] of cases) {
+    it(`is "${level}" if ${when}`, () => {
+      const verdict = judge(changes);
+
+      expect(verdict.level).to.equal(level);
+      expect(verdict.findings.join(" ")).to.match(words);
+    });
+  }
+
+  it("is calm only while the node answers", () => {
+    expect([judge({}).level, judge({}, true).level]).to.deep.equal(["calm", "unknown"]);
+  });
+});
+
+describe("The chart of an LTV", () => {
+  const entries = [
+    anEntry(2, { time: 25, ltv: { fromBps: 79_00, toBps: 0 } }),
+    anEntry(1, { time: 15, ltv: { fromBps: 80_00, toBps: 79_00 } }),
+  ];
+  const { timeline } = someAnswers({ timeline: { entries, completeSince: 5 } });
+
+  it("follows the timeline, and has a gap where that is incomplete", () => {
+    const times = [0, 10, 20, 30];
+
+    expect(listLtvs(times, timeline, 0)).to.deep.equal([null, 80_00, 79_00, 0]);
+    expect(listLtvs(times, { ...timeline, next: "older" }, 0)).to.deep.equal([null, null, 79_00, 0]);
+    expect(listLtvs(times, { ...timeline, completeSince: null }, 0)).to.deep.equal([null, null, null, null]);
+  });
+});
