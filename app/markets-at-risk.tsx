@@ -16,7 +16,11 @@ export function AtRisk({ markets, ...props }: Props) {
   return (
     <section class="panel">
       <h2>
-        {risky.length > 0 ? "Markets at risk now" : unknown > 0 ? "Markets" : "No market is at risk now"}
+        {risky.length > 0
+          ? "Markets at risk now"
+          : unknown > 0
+            ? "Markets"
+            : "No market's score is at its alarm level"}
       </h2>
       <ul class="risky">
         {risky.slice(0, MOST_LISTED).map((market) => {

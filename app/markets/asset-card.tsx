@@ -2,7 +2,7 @@ import { RISK_NAMES, sentence } from "../../committee/lib/words.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { AssetMark } from "../asset-mark.tsx";
 import { currentScoreOf, levelOf } from "../at-risk.ts";
-import { chanceOf, exactly, percent, price, shortUsd } from "../format.ts";
+import { chanceOf, exactly, percent, price, shortUsd, span } from "../format.ts";
 import { findCautionBps, hasAlert, nameStop, rateAsset, rateMove, rateScore } from "./levels.ts";
 import type { Moment } from "./levels.ts";
 import type { AssetView, PoolView } from "./pools.ts";
@@ -14,6 +14,10 @@ export interface AssetProps {
 }
 
 export const nameRisk = (kind: MarketState["kind"]): string => sentence(RISK_NAMES[kind]).slice(0, -1);
+
+/** A loss risk counts 500 simulated days, so a score of 0 says only that the chance is small. */
+export const formatChance = (market: MarketState, scoreBps: number): string =>
+  market.kind === "pool" && scoreBps === 0 ? "<\u00a00.2\u00a0%" : chanceOf(market, scoreBps)[0];
 
 export function AssetCard(props: AssetProps) {
   const { pool, asset, moment } = props;
@@ -142,7 +146,7 @@ function describeScore(market: MarketState, moment: Moment): Pick<FigureProps, "
     score.status === "degraded" && "unusual inputs",
   ];
 
-  return { value: chanceOf(market, score.scoreBps)[0], note: notes.filter(Boolean).join(", ") };
+  return { value: formatChance(market, score.scoreBps), note: notes.filter(Boolean).join(", ") };
 }
 
 interface SparklineProps {
@@ -153,9 +157,11 @@ interface SparklineProps {
 
 /** The least height of the scale, so that the noise of a tiny score looks flat. */
 const LEAST_TOP_BPS = 10_00;
+const LEAST_HOURS = 6;
 
-/** Three days of a score against the steward's bands. The stroke at its end adds the spread, as the steward does. */
-function Sparkline({ market, scoresBps, moment }: SparklineProps) {
+/** Up to three days of a score against the steward's bands. The stroke at its end adds the spread, as the steward does. */
+function Sparkline({ market, scoresBps: all, moment }: SparklineProps) {
+  const scoresBps = all.slice(Math.min(all.findIndex((bps) => bps !== null) - all.length, -LEAST_HOURS));
   const score = currentScoreOf(market, moment);
   const alarmBps = levelOf(market);
   const cautionBps = findCautionBps(market);
@@ -165,17 +171,20 @@ function Sparkline({ market, scoresBps, moment }: SparklineProps) {
   const toY = (bps: number): number => Math.round(96 - (96 * bps) / topBps);
 
   const end = scoresBps.length - 1;
+  const width = 1.03 * Math.max(1, end);
   const line = scoresBps.map((bps, x) =>
     bps === null ? "" : `${scoresBps[x - 1] == null ? "M" : "L"}${x} ${toY(bps)}h0`,
   );
 
   return (
     <figure class="sparkline">
-      <figcaption>{nameRisk(market.kind)}, last 3 days</figcaption>
-      <svg viewBox={`0 0 ${end + 1} 100`} preserveAspectRatio="none" aria-hidden="true">
-        {cautionBps !== undefined && <rect class="caution" width={end + 1} height={toY(cautionBps)} />}
-        {alarmBps !== null && <rect class="danger" width={end + 1} height={toY(alarmBps)} />}
-        <path class="bands" d={(market.bandsBps ?? []).map((bps) => `M0 ${toY(bps)}H${end + 1}`).join("")} />
+      <figcaption>
+        {nameRisk(market.kind)}, last {span(3_600 * scoresBps.length)}
+      </figcaption>
+      <svg viewBox={`0 0 ${width} 100`} preserveAspectRatio="none" aria-hidden="true">
+        {cautionBps !== undefined && <rect class="caution" width={width} height={toY(cautionBps)} />}
+        {alarmBps !== null && <rect class="danger" width={width} height={toY(alarmBps)} />}
+        <path class="bands" d={(market.bandsBps ?? []).map((bps) => `M0 ${toY(bps)}H${width}`).join("")} />
         <g class={rateScore(market, moment)}>
           <path d={line.join("")} />
           {score && <path class="spread" d={`M${end} ${toY(score.scoreBps)}V${toY(riskBps)}`} />}

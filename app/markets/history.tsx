@@ -7,8 +7,8 @@ import { StackedCharts } from "../chart.tsx";
 import type { Mark, Pane } from "../chart.tsx";
 import { askSoon, wordsOf } from "../feeds.ts";
 import type { Past, Shown } from "../feeds.ts";
-import { chanceOf, exactly, price, withNames } from "../format.ts";
-import { nameRisk } from "./asset-card.tsx";
+import { exactly, price, withNames } from "../format.ts";
+import { formatChance, nameRisk } from "./asset-card.tsx";
 import { listLtvs } from "./ltvs.ts";
 import type { AssetView } from "./pools.ts";
 
@@ -49,11 +49,19 @@ async function readMonth({ markets, place, shown }: Props, signal: AbortSignal):
   return { pasts, prices: hasPrices ? pasts[0] : prices, timeline };
 }
 
+/** A committee that has just begun would leave a week nearly empty. */
+function choosePeriod(month: Month | string): number {
+  const scoresBps = typeof month === "string" ? undefined : month.pasts[0]?.scoresBps;
+
+  return scoresBps?.slice(0, -24).every((bps) => bps === null) ? PERIODS.Day : PERIODS.Week;
+}
+
 /** Price, risk, LTV and actions on one time axis. */
 export function History(props: Props) {
   const { markets, shown, newestId, place } = props;
-  const [period, setPeriod] = useState(PERIODS.Week);
+  const [chosen, setPeriod] = useState<number | null>(null);
   const [month, setMonth] = useState<Month | string>("Reading...");
+  const period = chosen ?? choosePeriod(month);
   const isWhole = typeof month !== "string" && (place === undefined || month.timeline?.completeSince != null);
 
   useEffect(() => {
@@ -134,7 +142,7 @@ function Charts({
         { name: nameRisk(market.kind), tone: "first", values },
         ...drawLevel("Alarm level", levelOf(market)),
       ],
-      format: (bps) => chanceOf(market, bps)[0],
+      format: (bps) => formatChance(market, bps),
       tick: formatPercentTick,
       includes: [0, 5_00],
     };
@@ -152,7 +160,9 @@ function Charts({
   }
 
   if (ltv !== null && timeline !== undefined) {
-    const values = [...listLtvs(hours, timeline, ltv.nowBps), ltv.nowBps];
+    // The steward acts just after the full hour, so each hour shows the LTV at its end.
+    const ends = hours.map((hour) => hour + HOUR - 1);
+    const values = [...listLtvs(ends, timeline, ltv.nowBps), ltv.nowBps];
     const lines = [
       { name: "LTV", tone: "first", values } as const,
       ...drawLevel("Normal", ltv.calmBps || null),

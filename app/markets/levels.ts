@@ -14,9 +14,8 @@ export type Moment = Pick<PageState, "committee" | "tripwires"> & { readonly now
 
 export const compareLevels = (a: Level, b: Level): number => LEVELS.indexOf(a) - LEVELS.indexOf(b);
 
-/** The steward's lower bands are entered on calm days too, so only the upper half calls for caution. */
-export const findCautionBps = ({ bandsBps = [] }: MarketState): number | undefined =>
-  bandsBps[Math.floor(bandsBps.length / 2)];
+/** A drafted policy reaches its last two bands in one hour of eight, and its lower ones on ordinary days. */
+export const findCautionBps = ({ bandsBps }: MarketState): number | undefined => bandsBps?.at(-2);
 
 export function rateScore(market: MarketState, moment: Moment): Level {
   const score = currentScoreOf(market, moment);

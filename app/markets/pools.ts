@@ -110,7 +110,8 @@ function listAssets(
       loans: address && pool.overview?.loans.last?.collaterals[address],
       ...findPrice(first, trend, reserve),
       ltv: markets.find(({ ltv }) => ltv !== null)?.ltv ?? poolLtv,
-      restrictions: pool.restrictions?.filter(({ asset }) => asset === address) ?? [],
+      restrictions:
+        pool.restrictions?.filter(({ asset }) => asset === address || asset === pool.address) ?? [],
     };
   });
 }

@@ -1,5 +1,6 @@
 import type { Restriction, TimelineEntry } from "../../committee/page/timeline/types.ts";
-import { span, utc, withNames } from "../format.ts";
+import { Fold } from "../chart.tsx";
+import { count, span, utc, withNames } from "../format.ts";
 import { TransactionLink } from "../transaction-link.tsx";
 import { isStop } from "./levels.ts";
 
@@ -19,11 +20,7 @@ export const Restrictions = ({ restrictions, lastAction, ...shared }: Props) => 
     {restrictions?.length === 0 && (
       <p>Nothing is frozen or stopped, and Breakwater holds no limit below its normal value.</p>
     )}
-    <ul>
-      {restrictions?.map((restriction) => (
-        <Item key={restriction.asset + restriction.title} {...restriction} {...shared} />
-      ))}
-    </ul>
+    <List restrictions={restrictions ?? []} {...shared} />
     {lastAction !== undefined && (
       <p class="small soft">
         Latest action, {span(Math.max(0, shared.now - lastAction.time))} ago:{" "}
@@ -32,6 +29,29 @@ export const Restrictions = ({ restrictions, lastAction, ...shared }: Props) => 
     )}
   </section>
 );
+
+const MOST_OPEN = 3;
+
+/** Every stop stands open. On an ordinary day many limits are a little lower, so those fold away beyond the first few. */
+function List({ restrictions, ...shared }: Props & { readonly restrictions: readonly Restriction[] }) {
+  const folded = restrictions.slice(MOST_OPEN).filter((restriction) => !isStop(restriction));
+  const list = (some: readonly Restriction[]) => (
+    <ul>
+      {some.map((restriction) => (
+        <Item key={restriction.asset + restriction.title} {...restriction} {...shared} />
+      ))}
+    </ul>
+  );
+
+  return (
+    <>
+      {list(restrictions.filter((restriction) => !folded.includes(restriction)))}
+      {folded.length > 0 && (
+        <Fold title={count(folded.length, "more lowered limit")}>{() => list(folded)}</Fold>
+      )}
+    </>
+  );
+}
 
 function Item({ chainId, now, ...restriction }: Restriction & Pick<Props, "chainId" | "now">) {
   const { title, cause, ending } = restriction;

@@ -4,6 +4,7 @@ import { Fold, Table } from "../chart.tsx";
 import { Check } from "../check.tsx";
 import type { Shown } from "../feeds.ts";
 import { chanceOf, exactly, percent, span, titleOf, usd, withNames } from "../format.ts";
+import { formatChance } from "./asset-card.tsx";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
@@ -33,7 +34,7 @@ interface MarketProps extends Shown {
 /** One score of an asset or a pool, with its reasons and its check. */
 export function Score({ market, state, now, player, retry }: MarketProps) {
   const { score, pool, ltv, rung } = market;
-  const [chance, event] = chanceOf(market, score?.scoreBps ?? 0);
+  const [, event] = chanceOf(market, 0);
   const stopped = rung === null ? null : STOPPED[rung];
   return (
     <li class="card">
@@ -44,7 +45,7 @@ export function Score({ market, state, now, player, retry }: MarketProps) {
         <p>No score yet.</p>
       ) : (
         <>
-          <p class="big">{chance}</p>
+          <p class="big">{formatChance(market, score.scoreBps)}</p>
           <p>{event}</p>
           <Doubt {...score} age={now - score.observedAt} maxAge={state.committee.maxAgeSeconds} />
         </>
@@ -119,7 +120,7 @@ function Members(market: MarketState) {
   const said = market.members.flatMap(({ scoreBps }) => scoreBps ?? []);
   if (said.length === 0) return null;
 
-  const range = new Set([Math.min(...said), Math.max(...said)].map((bps) => chanceOf(market, bps)[0]));
+  const range = new Set([Math.min(...said), Math.max(...said)].map((bps) => formatChance(market, bps)));
 
   return (
     <p class="soft">
@@ -146,12 +147,16 @@ const formatPoints = (bps: number): string => (Math.abs(bps) / 100).toFixed(1);
 const LEAST_MOVE_BPS = 100;
 
 function explainScore(movedBy: NonNullable<MarketState["movedBy"]>): string {
-  const totalBps = movedBy.reduce((sum, { bps }) => sum + bps, 0);
-  const main = movedBy.find(({ bps }) => bps * totalBps > 0);
-  if (main === undefined || Math.abs(totalBps) < LEAST_MOVE_BPS)
-    return "This node's model sees about as much risk as on a calm day.";
+  const raising = movedBy.find(({ bps }) => bps >= LEAST_MOVE_BPS);
+  const lowering = movedBy.find(({ bps }) => bps <= -LEAST_MOVE_BPS);
+  const effects = [
+    raising && `raised most by ${nameCause(raising.group)}`,
+    lowering && `lowered most by ${nameCause(lowering.group)}`,
+  ].filter(Boolean);
 
-  return `This node's model puts the risk ${formatPoints(totalBps)} percentage points ${totalBps > 0 ? "higher" : "lower"} than on a calm day, mostly because of ${nameCause(main.group)}.`;
+  return effects.length === 0
+    ? "This node's model sees about as much risk as on an ordinary day."
+    : `In this node's model, the risk is ${effects.join(", and ")}. The bars give percentage points.`;
 }
 
 /** What moved the score, by the node that answers. Bars to the right raise it. */

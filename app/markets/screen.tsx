@@ -214,8 +214,8 @@ const Glossary = ({ markets, committee }: Shown["state"]) => (
       {markets.some(({ tightensFromBps }) => tightensFromBps !== null) && (
         <li>
           <dfn>Band</dfn>: with each band that the score and the nodes' spread reach, new loans get smaller;
-          that does not protect old ones. The upper bands are amber, and the last one, the alarm level, is
-          red.
+          that does not protect old ones. The last band, the alarm level, is red, and the one before it is
+          amber.
         </li>
       )}
     </ul>

@@ -1,7 +1,8 @@
 import type { LoanFigures, PoolOverview } from "../../committee/page/dashboard/types.ts";
 import { Fold } from "../chart.tsx";
-import { chanceOf, compact, count, percent, shortUsd, usd, utc, withNames } from "../format.ts";
+import { compact, count, percent, shortUsd, usd, utc, withNames } from "../format.ts";
 import { currentScoreOf } from "../at-risk.ts";
+import { formatChance } from "./asset-card.tsx";
 import { listOpenAlerts } from "./levels.ts";
 import type { Moment } from "./levels.ts";
 import type { PoolView } from "./pools.ts";
@@ -30,7 +31,7 @@ export function Stake({ pool, overview: { totals, loans }, moment }: Props) {
           <dt>Borrowed</dt>
           <dd>{shortUsd(totals.last?.borrowedUsd)}</dd>
         </div>
-        <LossRisk pool={pool} moment={moment} />
+        {!isInDoubt && <LossRisk pool={pool} moment={moment} />}
       </dl>
       {loans.last === null ? (
         <p class="doubt">
@@ -65,7 +66,8 @@ function LossRisk({ pool, moment }: Omit<Props, "overview">) {
       <dt>
         <a href={`#/markets/${market.id}`}>Loss risk, 24 h</a>
       </dt>
-      <dd>{score === null ? "unknown" : chanceOf(market, score.scoreBps)[0]}</dd>
+      <dd>{score === null ? "unknown" : formatChance(market, score.scoreBps)}</dd>
+      {score?.status === "degraded" && <dd class="caveat">less reliable now</dd>}
     </div>
   );
 }

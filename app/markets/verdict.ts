@@ -2,8 +2,16 @@
 import type { AlertState } from "../../committee/jobs/tripwires/types.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { currentScoreOf } from "../at-risk.ts";
-import { chanceOf, exactly, listNames, percent, price, span, titleOf, usd } from "../format.ts";
-import { STOP_NAMES, compareLevels, listOpenAlerts, nameStop, rateMove, rateScore } from "./levels.ts";
+import { exactly, listNames, percent, price, span, usd } from "../format.ts";
+import {
+  STOP_NAMES,
+  compareLevels,
+  isStop,
+  listOpenAlerts,
+  nameStop,
+  rateMove,
+  rateScore,
+} from "./levels.ts";
 import type { Level, Moment } from "./levels.ts";
 import type { AssetView, PoolView } from "./pools.ts";
 
@@ -51,7 +59,7 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
 
   const level = findings[0]?.[0] ?? "calm";
   const isScored = pool.scores.length > 0 || pool.assets.some(({ markets }) => markets.length > 0);
-  const allClear = `No major collateral has fallen sharply in a day${isScored ? ", and the forecast risk is low." : ". This node has no forecast."}`;
+  const allClear = `No major collateral has fallen sharply in a day${isScored ? ", and the forecast risk is normal." : ". This node has no forecast."}`;
 
   return {
     level,
@@ -160,38 +168,38 @@ function findLosses({ overview }: PoolView): Finding[] {
   return findings;
 }
 
-function findStops({ assets }: PoolView, { now }: Situation): Finding[] {
-  const stopped = assets.filter((asset) => nameStop(asset) !== undefined);
-  const [only] = stopped;
-  if (only === undefined) return [];
+function findStops({ assets, restrictions }: PoolView, { now }: Situation): Finding[] {
+  const stops = restrictions?.filter(isStop) ?? [];
+  const stopped = stops.length > 0 ? stops : assets.filter((asset) => nameStop(asset) !== undefined);
+  if (stopped.length === 0) return [];
 
-  const [restriction] = only.restrictions;
-  const since =
-    stopped.length === 1 && restriction?.cause ? ` It began ${span(now - restriction.cause.time)} ago.` : "";
+  const ages = new Set(stops.map(({ cause }) => cause && span(now - cause.time)));
+  const [age] = ages;
+  const since = ages.size === 1 && age != null ? ` That began ${age} ago.` : "";
 
   return [["caution", `Lending is restricted for ${nameSome(stopped)}.${since}`]];
 }
 
-function findScores({ assets, scores }: PoolView, situation: Situation): Finding[] {
+function findScores(pool: PoolView, situation: Situation): Finding[] {
+  const { assets, scores } = pool;
   const markets = [...assets.flatMap((asset) => asset.markets), ...scores];
-  const byLevel = Map.groupBy(markets, (market) => rateScore(market, situation));
 
   const raised = (["danger", "caution"] as const).flatMap((level): Finding[] => {
-    const [highest, ...others] = (byLevel.get(level) ?? []).toSorted(
-      (a, b) => (b.score?.scoreBps ?? 0) - (a.score?.scoreBps ?? 0),
-    );
-    if (highest === undefined) return [];
+    const isAtLevel = (market: MarketState): boolean => rateScore(market, situation) === level;
+    const risky = assets.filter((asset) => asset.markets.some(isAtLevel));
+    const isOfPool = scores.some(isAtLevel);
 
-    const [chance] = chanceOf(highest, highest.score?.scoreBps ?? 0);
-    const more =
-      others.length === 0
-        ? ""
-        : ` So ${others.length === 1 ? "is 1 more score" : `are ${others.length} more scores`}.`;
+    const matters =
+      isOfPool ||
+      isNotable(risky, pool) ||
+      markets.some((market) => market.kind !== "price" && isAtLevel(market));
+    if (!matters && (level === "caution" || risky.length === 0)) return [];
 
+    const names = nameSome(isOfPool ? [{ name: "the pool" }, ...risky] : risky);
     return [
       [
-        level,
-        `${titleOf(highest)} is ${level === "danger" ? "at its alarm level" : "raised"}: ${chance}.${more}`,
+        matters ? level : "caution",
+        `The forecast risk of ${names} is ${level === "danger" ? "at its alarm level" : "raised"}.`,
       ],
     ];
   });

@@ -76,7 +76,8 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
   const { members, contracts, market, time } = await prepareChain(site);
 
   say("Starting four nodes, a keeper and the web app.");
-  const { nodes: started, pageUrl } = await startNodes(chain, members, market.router);
+  const { USDC = "", DAI = "" } = contracts.deployment.input.protocol.tokens;
+  const { nodes: started, pageUrl } = await startNodes(chain, members, market.router, [USDC, DAI]);
   nodes.push(...started);
 
   const controls = new Controls({ chain, contracts, market, pageUrl, nodes });

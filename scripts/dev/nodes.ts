@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { MEMBER_FILE } from "../../committee/commands/keys.ts";
 import { configure } from "../../committee/commands/setup.ts";
 import { loadConfig } from "../../committee/config.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { candidateNames } from "../../committee/scoring/inference/manifest.ts";
 import { readMemberFile } from "../../committee/scoring/inference/model.ts";
@@ -29,6 +30,7 @@ interface Sections {
   readonly hooks: object;
   readonly ledger: { readonly shadow: object };
   readonly deleverager: object;
+  readonly pools: readonly { readonly assets: Readonly<Record<string, object>> }[];
 }
 
 export const memberFileOf = ({ name }: Pick<Member, "name">): string => join(name, "keys", MEMBER_FILE);
@@ -48,11 +50,22 @@ export async function createMembers(): Promise<readonly Member[]> {
   return members;
 }
 
+const omitAssets = (assets: Readonly<Record<string, object>>, omitted: readonly string[]): object =>
+  Object.fromEntries(
+    Object.entries(assets).filter(([asset]) => !omitted.map(lowerHex).includes(lowerHex(asset))),
+  );
+
 /**
  * Writes each node.json with `config`, and starts the nodes. The candidate models go round among them. The first node also
  * serves the page, keeps the ledger and runs the keeper.
+ * @param stablecoins count as dollars in the pool's score. The models find their prices unusual, which would flag that score.
  */
-export async function startNodes(chain: LocalChain, members: readonly Member[], router: string) {
+export async function startNodes(
+  chain: LocalChain,
+  members: readonly Member[],
+  router: string,
+  stablecoins: readonly string[] = [],
+) {
   const page = `${HOST}:${members[0]?.pagePort ?? 0}`;
   const candidates = candidateNames();
   const input = {
@@ -69,6 +82,7 @@ export async function startNodes(chain: LocalChain, members: readonly Member[], 
 
     return startNode(member, {
       ...config,
+      pools: config.pools.map((pool) => ({ ...pool, assets: omitAssets(pool.assets, stablecoins) })),
       keys: PLAIN_KEYS,
       timing: TIMING,
       http: { listen: `${HOST}:${member.httpPort}` },

@@ -75,7 +75,7 @@ describe("A visitor of breakwater dev", function () {
     await page.goto(dev.pageUrl);
     await see("Connected: 0x7099…79C8");
     await expectHealthyLedger();
-    await see("No market is at risk now");
+    await see("No market's score is at its alarm level");
     await open("Markets");
     await see("The pool is calm");
     await see("All of the debt was judged (38 loans)");

@@ -82,7 +82,7 @@ describe("The tab Markets", () => {
         await page.getByRole("link", { name: "WETH" }).click();
         await says(
           page,
-          "8.0 percentage points higher than on a calm day, mostly because of the size of today's swings",
+          "raised most by the size of today's swings, and lowered most by the share of sudden moves",
         );
         await says(page, "USD 2M, 2 loans");
         await page.getByRole("button", { name: "Day" }).click();
@@ -93,10 +93,10 @@ describe("The tab Markets", () => {
 
         const plot = page.locator(".u-over").last();
         const { width } = (await plot.boundingBox())!;
-        await plot.hover({ position: { x: (11.25 / 24) * width, y: 20 } });
+        await plot.hover({ position: { x: (11 / 23.5) * width, y: 20 } });
         await page.locator(".marks").getByText(action).waitFor();
         expect((await page.locator(".legend").allInnerTexts()).join()).to.match(
-          /Price USD\s2,100[^]*Fall risk 25\s%[^]*LTV 81.0/,
+          /Price USD\s2,100[^]*Fall risk 25\s%[^]*LTV 80.0/,
         );
         await expectUsable(page);
       },

@@ -19,7 +19,7 @@ describe("The verdict on a pool", () => {
       "only a lower band trims an LTV",
       { timeline: { restrictions: [aRestriction(60, { kind: "lowered-ltv" })] } },
       "calm",
-      /risk is low/,
+      /risk is normal/,
     ],
     ["a collateral crashes", { market: { priceUsd: 1_700 } }, "danger", /WETH fell 15\s%.*USD 3.0 million/],
     [

@@ -64,7 +64,7 @@ describe("What a voter is told", () => {
 
   it("is that a market is at risk only from its alarm level on, and not that all is well without a score", async () => {
     const cases = [
-      [{ alarmBps: 3_521, tightensFromBps: 600 }, "No market is at risk now"],
+      [{ alarmBps: 3_521, tightensFromBps: 600 }, "No market's score is at its alarm level"],
       [{ alarmBps: 3_520 }, "Markets at risk now"],
       [{ rung: "frozen" }, "Markets at risk now"],
       [{ score: null }, "The risk of 1 of 1 markets cannot be judged"],
