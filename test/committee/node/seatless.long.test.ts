@@ -129,6 +129,21 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     expect(loaded.match(MEMBERS_CODE)).to.equal(null);
   });
 
+  it("keeps an alert that nobody saw in its timeline, across a restart", async () => {
+    const sections = { pools: [{ pool: world.pool }], page: { listen: "127.0.0.1:0" }, store: "timeline.db" };
+    const tripwires = { rules: { "supply-jump": "off" } };
+    const first = start("--config", writeConfig("timeline.json", { ...sections, tripwires }));
+    await first.waitFor("tripwire.ready");
+
+    await world.setPrice("WETH", 20_000);
+    await world.connection.networkHelpers.mine();
+    await first.waitFor("tripwire.tripped");
+    await first.stop();
+
+    const { page } = await start("--config", writeConfig("timeline.json", sections)).waitFor("node.ready");
+    expect(await (await fetch(`http://${String(page)}/api/timeline.csv`)).text()).to.contain("to $20,000");
+  });
+
   it("serves a loan from the deleverager's address alone, and loads no model for it", async () => {
     await world.protect();
     const sections = { deleverager: { address: world.address }, page: { listen: "127.0.0.1:0" } };

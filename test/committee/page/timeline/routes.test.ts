@@ -1,0 +1,128 @@
+import { expect } from "chai";
+import { ZeroHash, toBeHex } from "ethers";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { AlertState, TripwiresState } from "../../../../committee/jobs/tripwires/types.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { startPage } from "../../../../committee/page/listener.ts";
+import { recordAlerts } from "../../../../committee/page/timeline/alerts.ts";
+import { openTimeline } from "../../../../committee/page/timeline/routes.ts";
+import type { TimelineDeps } from "../../../../committee/page/timeline/routes.ts";
+import type { TimelineState } from "../../../../committee/page/timeline/types.ts";
+import { downgradeStore } from "../../../../committee/store/downgrade.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import type { Store } from "../../../../committee/store/sqlite.ts";
+import { makeId } from "../../../../committee/page/timeline/rows.ts";
+
+const addressOf = (index: number) => lowerHex(toBeHex(index, 20));
+
+function record(store: Store, ...names: string[]): void {
+  const alerts = names.map(
+    (name, block) =>
+      ({
+        pool: addressOf(99),
+        asset: addressOf(1),
+        name,
+        rule: "price-gap",
+        block,
+        time: 0,
+        sentence: "$1, not $2.",
+      }) as AlertState,
+  );
+  const state: TripwiresState = { block: 0, problems: [], assets: [], alerts };
+
+  recordAlerts({ store, log: silentLogger }, state);
+}
+
+describe("The timeline's routes", function () {
+  this.timeout(60_000);
+  let store: Store;
+  let page: Awaited<ReturnType<typeof startPage>>;
+
+  const get = (rest: string) => fetch(`http://${page.address}/api/timeline${rest}`);
+  const read = async (rest = "") => (await (await get(rest)).json()) as TimelineState;
+
+  before(async () => {
+    const deps: Partial<TimelineDeps> = {
+      store: { openTimeline: () => store.openTimeline() },
+      listMarkets: () => undefined,
+    };
+    page = await startPage({
+      listen: "127.0.0.1:0",
+      shows: "node",
+      routes: openTimeline(deps as TimelineDeps).routes,
+    });
+  });
+  beforeEach(() => {
+    store = openSqliteStore(":memory:");
+  });
+  after(() => page.close());
+
+  it("answers a bad value with a sentence", async () => {
+    for (const query of ["asset=WETH", "pool=", "from=-1", "before=x", "limit=0", "limit=2001"]) {
+      const response = await get(`?${query}`);
+
+      expect(response.status, query).to.equal(400);
+      expect(await response.text()).to.include("must be");
+    }
+  });
+
+  it("keeps an alert once, across a restart and a downgrade", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "timeline-"));
+    const file = join(folder, "store.db");
+    store = openSqliteStore(file);
+    record(store, "WETH");
+    record(store, "WETH");
+    store.close();
+
+    downgradeStore(file, "0.6.0");
+    store = openSqliteStore(file);
+    const { entries } = await read();
+    store.close();
+    rmSync(folder, { recursive: true });
+
+    expect(entries.map(({ reason }) => reason)).to.deep.equal(["$1, not $2."]);
+  });
+
+  it("keeps text as text in the CSV", async () => {
+    record(store, "=1+1", " @A", 'a",\r\nb', "a;-1");
+    const response = await get(".csv");
+    const text = await response.text();
+
+    expect(response.headers.get("content-disposition")).to.equal(
+      'attachment; filename="timeline-incomplete.csv"',
+    );
+    expect(text.trimEnd().split("\n")).to.have.length(5);
+    for (const cell of [`"'=1+1"`, `"' @A"`, `"a"",\uFFFD\uFFFDb"`, `"a;'-1"`])
+      expect(text).to.include(`,${cell},`);
+  });
+
+  it("pages, filters and downloads a year of entries", async () => {
+    const rows = Array.from({ length: 30_000 }, (_, block) => ({
+      entry: {
+        id: makeId(block, 0, ZeroHash),
+        block,
+        time: block * 1_000,
+        txHash: ZeroHash,
+        pool: addressOf(99),
+        assets: [{ asset: addressOf(block % 30) }],
+      },
+      blockHash: ZeroHash,
+      values: [],
+    }));
+    store.openTimeline().transact(() => {
+      store.openTimeline().add(rows);
+    });
+
+    const first = await read(`?asset=${addressOf(7)}&limit=500`);
+    const second = await read(`?asset=${addressOf(7)}&limit=500&before=${first.next!}`);
+
+    expect(new Set([...first.entries, ...second.entries].map(({ id }) => id)).size).to.equal(1_000);
+    expect(second.next).to.equal(undefined);
+    expect((await read("?from=29998000")).entries.map(({ block }) => block)).to.deep.equal([29_999, 29_998]);
+    expect((await read(`?pool=${addressOf(98)}`)).entries).to.deep.equal([]);
+    expect((await (await get(".csv")).text()).trimEnd().split("\n")).to.have.length(30_001);
+  });
+});
