@@ -123,7 +123,7 @@ export function openSqliteStore(file: string) {
       });
     }
   };
-  let timeline: unknown;
+  let timeline: TimelineTables<Indexed> | undefined;
   const keptRounds = (which: string, ...values: SQLInputValue[]): KeptRound[] =>
     rows(
       `SELECT round, observed_at AS observedAt, block_number AS blockNumber, block_hash AS blockHash,
