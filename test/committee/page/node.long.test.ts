@@ -10,7 +10,6 @@ import { checkShown } from "../../../app/check/steps.ts";
 import { castVote } from "../../../app/wallet.ts";
 import type { Provider } from "../../../app/wallet.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
-import type { TimelineState } from "../../../committee/page/timeline/types.ts";
 import type { HistoryState, PageState, VoteState } from "../../../committee/page/types.ts";
 import { beginNextHour, eventually } from "../../fixtures/committee/aCommittee.ts";
 import {
@@ -123,11 +122,9 @@ describe("The page of a node on the real contracts", function () {
     expect(await ask("/api/history?market=0x12")).to.deep.equal({ error: "This node knows no such market." });
   });
 
-  it("reads its timeline and finds nothing restricted", () =>
-    eventually("the timeline is read", async () => {
-      const { completeSince, restrictions } = (await ask("/api/timeline")) as TimelineState;
-      return completeSince !== null && restrictions?.length === 0;
-    }));
+  it("claims nothing in its timeline while a pool of node.json does not answer", async () => {
+    expect(await ask("/api/timeline")).to.include({ completeSince: null, restrictions: null });
+  });
 
   it("tells a harmless proposal from a hostile one", async () => {
     expect((await voteNow(harmless)).risk).to.include({ class: "Low", riskBps: 0 });
