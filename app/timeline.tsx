@@ -36,7 +36,7 @@ export function Timeline({ chainId, assets, fixed, newestId }: Props) {
   const filter = fixed ? `pool=${fixed.pool}&asset=${fixed.asset}` : chosen && `asset=${chosen}`;
 
   return (
-    <section class="panel timeline">
+    <section class="panel action-log">
       <h2>What was done</h2>
       {fixed === undefined && names.size > 1 && (
         <label>
@@ -88,7 +88,7 @@ function Entries({
       <p class="soft" role="status">
         {trouble === null ? describeCompleteness(state) : `This list may be out of date. ${trouble}`}
       </p>
-      <div class="timeline-more">
+      <div class="action-log-more">
         {/* Once used, the button stays, so that it keeps the keyboard's focus. */}
         {(hasOlder || limit > FIRST_ROWS) && (
           <button
