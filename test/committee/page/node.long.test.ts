@@ -122,6 +122,10 @@ describe("The page of a node on the real contracts", function () {
     expect(await ask("/api/history?market=0x12")).to.deep.equal({ error: "This node knows no such market." });
   });
 
+  it("claims nothing in its timeline while a pool of node.json does not answer", async () => {
+    expect(await ask("/api/timeline")).to.include({ completeSince: null, restrictions: null });
+  });
+
   it("tells a harmless proposal from a hostile one", async () => {
     expect((await voteNow(harmless)).risk).to.include({ class: "Low", riskBps: 0 });
     expect((await voteNow(harmless)).does[0]).to.match(
