@@ -26,9 +26,11 @@ interface Name {
 interface LinePanel {
   readonly title: string;
   readonly lines: readonly Curve[];
-  /** Least and greatest value shown; the data's own where left away. */
+  /** Least and greatest value shown; round ones around the data where left away. */
   readonly range?: readonly [number, number];
   readonly format: (value: number) => string;
+  /** Shaded spans of time, in which a line has left the scale. */
+  readonly shades?: readonly (Name & { readonly from: number; readonly to: number })[];
 }
 
 /** An axis for chances and shares. */
@@ -43,6 +45,8 @@ export interface Curve extends Name {
   readonly points: readonly (readonly [number, number | null])[];
   readonly width?: number;
   readonly dash?: string;
+  /** Each value holds until the next moment. */
+  readonly isStepped?: boolean;
 }
 
 interface LanePanel {
@@ -66,10 +70,11 @@ const LETTER_WIDTH = 0.62;
 const HALF_LETTER = (LETTERS.axis * LETTER_WIDTH) / 2;
 const ROW = 28;
 const PANEL = 170;
-const PANEL_HEAD = 44;
+const PANEL_HEAD = 52;
 const BAR = 18;
 const LANE = BAR + 34;
 const MOST_TICKS = 7;
+const MOST_VALUE_STEPS = 5;
 /** Hours between two labels of the axis. */
 const TICK_HOURS = [1 / 12, 1 / 4, 1, 3, 6, 12, 24, 48, 96, 168];
 
@@ -97,20 +102,32 @@ export function toSvg({ title, notes, legend = [], from, to, marks = [], panels 
   let y = 50;
   for (const note of notes) body.push(text(LEFT, (y += ROW), note, LETTERS.note));
   if (legend.length > 0) body.push(...drawNames(legend, LEFT, (y += ROW)));
-  const top = y + 16;
-  y = top;
+  y += 16;
+
+  const ticks = ticksBetween(from, to);
+  const drawUprights = (top: number, height: number): string[] => [
+    ...ticks.map(({ at }) => line(x(at), top, x(at), top + height, FAINT)),
+    ...marks.map((at) => line(x(at), top, x(at), top + height, "#c2362b", 'stroke-dasharray="2 3"')),
+  ];
+
   for (const panel of panels) {
     body.push(text(LEFT, y + PANEL_HEAD - 14, panel.title, LETTERS.panel, "700"));
     y += PANEL_HEAD;
-    body.push(...("lanes" in panel ? drawLanes(panel, y, x) : drawLines(panel, y, x)));
-    y += "lanes" in panel ? panel.lanes.length * LANE : PANEL;
+
+    if ("lanes" in panel) {
+      body.push(...panel.lanes.flatMap((_, i) => drawUprights(y + i * LANE, BAR)), ...drawLanes(panel, y, x));
+      y += panel.lanes.length * LANE;
+    } else {
+      body.push(...drawShades(panel, y, x), ...drawUprights(y, PANEL), ...drawLines(panel, y, x));
+      y += PANEL;
+    }
   }
-  const upright = ticksBetween(from, to).flatMap(({ at, label }) => [
-    line(x(at), top, x(at), y, FAINT),
+
+  const labels = ticks.map(({ at, label }) =>
     text(Math.min(x(at), WIDTH - label.length * HALF_LETTER), y + ROW, label, LETTERS.axis, "400", "middle"),
-  ]);
-  const marked = marks.map((at) => line(x(at), top, x(at), y, "#c2362b", 'stroke-dasharray="2 3"'));
-  return svg(WIDTH, y + 2 * ROW, [...upright, ...marked, ...body]);
+  );
+
+  return svg(WIDTH, y + 2 * ROW, [...body, ...labels]);
 }
 
 /** As many labels as stand beside each other without touching. */
@@ -153,10 +170,31 @@ function drawLanes({ lanes }: LanePanel, top: number, x: Scale): string[] {
   });
 }
 
+/** Of several shades, only the widest is named. */
+function drawShades({ shades = [] }: LinePanel, top: number, x: Scale): string[] {
+  return shades
+    .toSorted((a, b) => b.to - b.from - (a.to - a.from))
+    .flatMap(({ from, to, name, color }, i) => {
+      const width = Math.max(2, x(to) - x(from));
+      const half = name.length * HALF_LETTER;
+      const middle = Math.max(LEFT + half, Math.min(RIGHT - half, x(from) + width / 2));
+
+      return [
+        `<rect x="${x(from).toFixed(1)}" y="${top}" width="${width.toFixed(1)}" height="${PANEL}" fill="#e3f1ea"/>`,
+        ...(i === 0 ? [text(middle, top + PANEL - 12, name, LETTERS.axis, "400", "middle", color)] : []),
+      ];
+    });
+}
+
 function drawLines({ lines, range, format }: LinePanel, top: number, x: Scale): string[] {
-  const [low, high] = range ?? rangeOf(lines);
+  const values =
+    range === undefined
+      ? listRoundValues(rangeOf(lines))
+      : [0, 0.25, 0.5, 0.75, 1].map((part) => range[0] + part * (range[1] - range[0]));
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   const y = (value: number): number => top + PANEL * (1 - (value - low) / (high - low));
-  const values = [0, 0.25, 0.5, 0.75, 1].map((part) => low + part * (high - low));
+
   const names = lines.filter(({ name }) => name !== "");
   const width = names.reduce((sum, { name }) => sum + widthOf(name), 0);
   return [
@@ -172,6 +210,16 @@ function drawLines({ lines, range, format }: LinePanel, top: number, x: Scale): 
   ];
 }
 
+/** Multiples of 1, 2 or 5 times a power of ten that enclose a range. */
+function listRoundValues([low, high]: readonly [number, number]): number[] {
+  const least = (high - low) / MOST_VALUE_STEPS;
+  const power = 10 ** Math.floor(Math.log10(least));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+  const first = Math.floor(low / step);
+
+  return Array.from({ length: Math.ceil(high / step) - first + 1 }, (_, i) => (first + i) * step);
+}
+
 function rangeOf(lines: readonly Curve[]): readonly [number, number] {
   const values = lines.flatMap(({ points }) => points.flatMap(([, value]) => value ?? []));
   const [low, high] = [Math.min(...values, Infinity), Math.max(...values, -Infinity)];
@@ -180,9 +228,16 @@ function rangeOf(lines: readonly Curve[]): readonly [number, number] {
 }
 
 /** One for each stretch without a gap. */
-function polylines({ points, color, width = 2, dash }: Curve, x: Scale, y: Scale): string[] {
+function polylines(
+  { points, color, width = 2, dash, isStepped = false }: Curve,
+  x: Scale,
+  y: Scale,
+): string[] {
   const runs: string[][] = [[]];
-  for (const [at, value] of points) {
+  for (const [i, [at, value]] of points.entries()) {
+    const held = isStepped ? points[i - 1]?.[1] : null;
+    if (held != null) runs.at(-1)?.push(`${x(at).toFixed(1)},${y(held).toFixed(1)}`);
+
     if (value === null) runs.push([]);
     else runs.at(-1)?.push(`${x(at).toFixed(1)},${y(value).toFixed(1)}`);
   }

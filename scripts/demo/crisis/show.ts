@@ -180,12 +180,9 @@ export function drawCrisis(run: RunLine, hours: readonly CrisisHour[]): Picture 
   });
   const inHundredths = (bps: number | null | undefined): number | null => (bps == null ? null : bps / 100);
   /** The guarded market's line beside that of the market left alone. */
-  const both = (
-    of: (hour: CrisisHour, side: "guarded" | "control") => number | null,
-    style?: Partial<Curve>,
-  ): readonly Curve[] => [
+  const both = (of: (hour: CrisisHour, side: "guarded" | "control") => number | null): readonly Curve[] => [
     curve("guarded", GUARDED, (hour) => of(hour, "guarded")),
-    curve("left alone", ALONE, (hour) => of(hour, "control"), style),
+    curve("left alone", ALONE, (hour) => of(hour, "control")),
   ];
   return {
     title,
@@ -223,12 +220,17 @@ export function drawCrisis(run: RunLine, hours: readonly CrisisHour[]): Picture 
         ],
       },
       {
-        title: `LTV of new loans against ${focus}`,
-        ...IN_PERCENT,
-        lines: both(
-          ({ markets }, side) => (side === "guarded" ? offeredLtvBps(markets, focus) : anchorLtvBps) / 100,
-          { dash: "6 4" },
-        ),
+        title: `LTV of new loans against ${focus}, %`,
+        format: (value) => String(Number(value.toFixed(2))),
+        // On a scale down to 0, the steward's steps could not be seen.
+        lines: [
+          curve("guarded", GUARDED, ({ markets }) => offeredLtvBps(markets, focus) / 100 || null, {
+            isStepped: true,
+            width: 3,
+          }),
+          curve("left alone", ALONE, () => anchorLtvBps / 100, { dash: "6 4" }),
+        ],
+        shades: listStops(hours, focus).map((stop) => ({ ...stop, name: "no new loans", color: GUARDED })),
       },
       {
         title: "Fees and penalties that borrowers paid, USD",
@@ -242,4 +244,16 @@ export function drawCrisis(run: RunLine, hours: readonly CrisisHour[]): Picture 
       },
     ],
   };
+}
+
+/** The spans of time in which the guarded market lent nothing against an asset. */
+function listStops(hours: readonly CrisisHour[], asset: RunLine["focus"]): Record<"from" | "to", number>[] {
+  const isStopped = hours.map(({ markets }) => offeredLtvBps(markets, asset) === 0);
+
+  return hours.flatMap(({ hour }, i) => {
+    if (!isStopped[i] || isStopped[i - 1]) return [];
+
+    const end = hours[isStopped.indexOf(false, i)] ?? hours.at(-1);
+    return { from: hour, to: end?.hour ?? hour };
+  });
 }

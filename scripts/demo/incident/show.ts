@@ -111,7 +111,7 @@ export function drawIncident(
       },
       {
         title: "Bad debt, USD",
-        format: (value) => `${Math.round(value / 1e6)}m`,
+        format: (value) => `${Number((value / 1e6).toFixed(2))}m`,
         lines: [
           curve("left alone", ALONE, (one) => one.control.badDebtUsd),
           curve("guarded", GUARDED, (one) => one.guarded.badDebtUsd),

@@ -75,6 +75,32 @@ describe("toSvg", () => {
     expect(labels.filter(({ left, right }) => left < 0 || right > Number(width))).to.deep.equal([]);
   });
 
+  it("draws no upright line through a title, a legend or a caption", () => {
+    const marked = toSvg({ ...PICTURE, marks: [FROM + 9 * DAY] });
+    const labels = labelsOf(marked).filter(({ words }) => words !== "✕");
+    const uprights = [...marked.matchAll(/<line x1="([\d.]+)" y1="([\d.]+)" x2="\1" y2="([\d.]+)"/g)].map(
+      ([words, x, top, bottom]) => ({
+        words,
+        left: Number(x),
+        right: Number(x),
+        top: Number(top),
+        bottom: Number(bottom),
+      }),
+    );
+
+    expect(uprights).not.to.have.length(0);
+    expect(labels.filter((label) => uprights.some((upright) => overlap(label, upright)))).to.deep.equal([]);
+  });
+
+  it("puts round ticks around the data", () => {
+    const lines = [{ name: "", color: "#000", points: [35, 109].map((value) => [FROM, value] as const) }];
+    const labels = labelsOf(toSvg({ ...PICTURE, panels: [{ title: "Price", format: String, lines }] }));
+
+    expect(labels.map(({ words }) => Number(words)).filter(Boolean)).to.deep.equal([
+      20, 40, 60, 80, 100, 120,
+    ]);
+  });
+
   it("escapes what a proposal may say", () => {
     expect(svg).to.include("a &lt; b &amp; c").and.not.include("a < b");
   });
