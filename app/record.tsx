@@ -1,7 +1,9 @@
-import type { CommitteeState, OutcomesState, PageState, SkillState } from "../committee/page/types.ts";
-import { Table } from "./chart.tsx";
+import type { OutcomesState, PageState, SkillState } from "../committee/page/types.ts";
+import { Fold, Table } from "./chart.tsx";
 import type { Shown } from "./feeds.ts";
-import { count, exactly, listNames, percent } from "./format.ts";
+import { count, listNames, percent, utc } from "./format.ts";
+import { CalibrationChart, CourseChart, computeFellBps } from "./record-charts.tsx";
+import { CommitteeHealth } from "./record-committee.tsx";
 import { ENOUGH_DAYS, Trial, describeKind } from "./trial.tsx";
 
 export function TrackRecord({ state, player }: Shown) {
@@ -13,22 +15,19 @@ export function TrackRecord({ state, player }: Shown) {
   return (
     <>
       <h1>Record</h1>
-      <Trial {...state} seatedModels={changed.length > 0 ? [] : seatedModels} />
       {changed.length > 0 && (
         <p class="doubt">
           The model of {listNames(changed.map((member) => `node ${member}`))} has changed in the last 30 days.
           The errors below include the earlier model's forecasts, so they do not rate the new one.
         </p>
       )}
-      <section class="panel">
-        <h2>Forecasts, and what came of them</h2>
-        {outcomes === null ? (
-          <p>This node is still reading the last month.</p>
-        ) : (
-          <Forecasts {...outcomes} models={judgedModels} />
-        )}
-      </section>
-      <Health {...committee} models={models} kinds={seatedModels.map(describeKind)} />
+      {outcomes === null ? (
+        <p class="panel">This node is still reading the last month.</p>
+      ) : (
+        <Forecasts {...outcomes} models={judgedModels} />
+      )}
+      <Trial {...state} seatedModels={changed.length > 0 ? [] : seatedModels} />
+      <CommitteeHealth {...committee} models={models} kinds={seatedModels.map(describeKind)} />
     </>
   );
 }
@@ -43,25 +42,26 @@ function listChangedSeats({ outcomes, seatedModels = [] }: PageState): readonly 
     .map(({ member }) => member);
 }
 
+interface ForecastsProps extends OutcomesState {
+  /** By member, where they are known. */
+  readonly models: readonly string[];
+}
+
 /** What was forecast beside what came: the only measure of a forecaster. */
-function Forecasts({ bins, days, skill, members = [], models }: OutcomesState & Pick<HealthProps, "models">) {
-  if (bins.length === 0) return <p>No forecast is over yet: each looks a day ahead.</p>;
+function Forecasts(props: ForecastsProps) {
+  const { bins, course, skill, days } = props;
+  if (bins.length === 0) return <p class="panel">No forecast is over yet: each looks a day ahead.</p>;
+
   return (
     <>
-      {skill !== undefined && <Skill skill={skill} members={members} days={days} models={models} />}
-      <h3>Did falls come as often as forecast?</h3>
-      <p class="soft">Good forecasts have like figures on both sides.</p>
-      <Table
-        head={["Chance of a fall", "Forecasts with a fall"]}
-        rows={bins.map(({ fromBps, toBps, forecasts, fell }) => [
-          `${fromBps / 100} to ${percent(toBps)}`,
-          `${percent((10_000 * fell) / forecasts)} of ${forecasts}`,
-        ])}
-      />
-      <p class="soft">
-        They are of {days === 1 ? "one day" : `${days} days`}. Forecasts of one day overlap, and count little
-        more than a single one.
-      </p>
+      {skill !== undefined && <Skill skill={skill} days={days} />}
+      <div class="record-charts">
+        {course !== undefined && <CourseChart {...course} />}
+        <CalibrationChart bins={bins} />
+      </div>
+      <div class="panel topics">
+        <Fold title="These figures as tables">{() => <Tables {...props} />}</Fold>
+      </div>
     </>
   );
 }
@@ -79,145 +79,86 @@ const BIAS_BPS = 500;
 const biasOf = ({ meanBps, baseRateBps }: SkillState): string =>
   Math.abs(meanBps - baseRateBps) < BIAS_BPS
     ? ""
-    : `, so it expected too ${meanBps < baseRateBps ? "few" : "many"} falls`;
+    : `It expected too ${meanBps < baseRateBps ? "few" : "many"} falls.`;
 
-/** The committee and each member beside somebody who always says the base rate, on the same forecasts. */
-function Skill({
-  skill,
-  members,
-  days,
-  models,
-}: Required<Omit<OutcomesState, "bins">> & Pick<HealthProps, "models">) {
-  const base = percent(skill.baseRateBps);
-  const rowOf = (one: SkillState) => [one.brierLoss.toFixed(3), one.baseLoss.toFixed(3), compared(one)];
-  if (skill.baseLoss === 0)
-    return (
-      <p>
-        <b>
-          {skill.baseRateBps === 0 ? "None" : "Each"} of the forecasts whose time is over was followed by a
-          fall, so they cannot be compared with a base rate.
-        </b>
-      </p>
-    );
-  return (
-    <>
-      <p>
-        <b>
-          The committee did {compared(skill)} than always saying {base}
-        </b>
-        , the share of forecasts that a fall came after.{" "}
-        {members.length > 0 &&
-          `${members.filter(isBetter).length} of ${members.length} nodes did better than that base rate. `}
-        It forecast {percent(skill.meanBps)} on average{biasOf(skill)}.{" "}
-        {days < ENOUGH_DAYS &&
-          "So few days cannot tell skill from luck. The manual's page on the models has a test over two years."}
-      </p>
-      <div class="scrolls" tabIndex={0} role="region" aria-label="Errors">
-        <Table
-          head={["Who", "Error", "Base rate's error", "It did"]}
-          rows={[
-            ["Committee", ...rowOf(skill)],
-            ...members.map((one) => [
-              <>
-                Node {one.member} <span class="soft wide">{models[one.member]}</span>
-              </>,
-              ...rowOf(one),
-            ]),
-          ]}
-        />
-      </div>
-      <p class="soft">
-        Error is the mean squared error, from 0 to 1. The base rate has an advantage: it is known only
-        afterwards.
-      </p>
-    </>
-  );
-}
+/** The committee's one error, beside that of somebody who always says the base rate. */
+function Skill({ skill, days }: Required<Pick<OutcomesState, "skill" | "days">>) {
+  const { brierLoss, baseLoss, baseRateBps, meanBps, forecasts } = skill;
 
-/** A round or two may be lost to a slow connection. */
-const SILENT_ROUNDS = 3;
-
-interface HealthProps extends CommitteeState {
-  /** By member, where they are known. */
-  readonly models: readonly string[];
-  readonly kinds: readonly string[];
-}
-
-/** Who contributes, who lags, and how good each has been. */
-function Seats({ seats, models, kinds }: Pick<HealthProps, "seats" | "models" | "kinds">) {
-  if (seats.every(({ rounds }) => rounds === 0)) return null;
-  const isWeighed = seats.some(({ weightBps }) => weightBps !== null);
-  const isJudged = seats.some(({ brierLoss }) => brierLoss !== null);
-  return (
-    <div class="scrolls seats" tabIndex={0} role="region" aria-label="Nodes">
-      <Table
-        head={[
-          kinds.length > 0 ? "Node (model today)" : "Node",
-          "Rounds",
-          ...(isWeighed ? ["Weight"] : []),
-          ...(isJudged ? ["Ledger's error"] : []),
-        ]}
-        rows={seats.map(({ member, rounds, heard, silentFor, suspended, weightBps, brierLoss }) => [
-          <>
-            {member} {kinds[member] !== undefined && `(${kinds[member]})`}{" "}
-            <span class="soft wide">{models[member]}</span>
-          </>,
-          <>
-            {heard} of {rounds}
-            {suspended && <b> suspended</b>}
-            {!suspended && silentFor >= SILENT_ROUNDS && <b> silent for {silentFor} rounds</b>}
-          </>,
-          ...(isWeighed ? [weightBps === null ? "unknown" : exactly(weightBps)] : []),
-          ...(isJudged ? [brierLoss?.toFixed(3) ?? "none yet"] : []),
-        ])}
-      />
-      {isJudged && (
-        <p class="soft">
-          The ledger on chain sets the weights by these errors. It counts other forecasts than the comparison
-          above, and a node keeps its error when it changes its model.
-        </p>
-      )}
-    </div>
-  );
-}
-
-const OUTCOMES: Readonly<Record<string, string>> = {
-  accepted: "Its report was accepted.",
-  "no-quorum": "Those were too few.",
-  "nothing-due": "No score had changed enough to be reported.",
-  dropped: "The chain dropped its block; it begins anew.",
-  "dry-run": "This node sends nothing.",
-  failed: "It failed.",
-};
-
-/** For operators: the newest round, and what this node advises. */
-function Health({ round, checks, needed, members, seats, models, kinds }: HealthProps) {
-  const failed = checks.filter(({ ok }) => !ok);
   return (
     <section class="panel">
-      <h2>The committee</h2>
-      {round === null ? (
-        <p>This node has not taken part in a round yet.</p>
-      ) : (
-        <p>
-          In round {round.number}, {round.members.length} of {members} nodes gave their scores; {needed} must.{" "}
-          {OUTCOMES[round.outcome ?? ""] ?? "It is under way."}
-        </p>
+      <h2>
+        {baseLoss === 0
+          ? `A fall followed ${baseRateBps === 0 ? "none" : "each"} of the forecasts, so their skill cannot be judged.`
+          : `The committee did ${compared(skill)} than always saying ${percent(baseRateBps)}, which takes hindsight.`}
+      </h2>
+      <ul class="record-figures">
+        <li>
+          <b>{percent(meanBps)}</b> mean forecast of a fall
+        </li>
+        <li>
+          <b>{percent(baseRateBps)}</b> fell, of {forecasts.toLocaleString("en-US")} in {count(days, "day")}
+        </li>
+        <li>
+          <b>{brierLoss.toFixed(3)}</b> error (Brier), lower is better
+        </li>
+      </ul>
+      <p class="small soft">
+        {biasOf(skill)}{" "}
+        {days < ENOUGH_DAYS ? "So few days cannot tell skill from luck." : "A month has few crashes."} The
+        manual has a test over two years.
+      </p>
+    </section>
+  );
+}
+
+function Tables({ bins, course, skill, members = [], models }: ForecastsProps) {
+  const listErrors = (one: SkillState): string[] => [
+    one.brierLoss.toFixed(3),
+    one.baseLoss.toFixed(3),
+    compared(one),
+  ];
+  const spellFalls = (one: Record<"fell" | "forecasts", number>): string =>
+    `${percent(computeFellBps(one))} of ${one.forecasts}`;
+
+  return (
+    <section>
+      <p class="soft">
+        The error is the mean squared error, from 0 to 1. The base rate is the share of forecasts that a fall
+        followed, and has an advantage: it is known only afterwards. Forecasts of one day overlap, and count
+        little more than a single one.
+      </p>
+      {skill !== undefined && skill.baseLoss > 0 && (
+        <div class="scrolls" tabIndex={0} role="region" aria-label="Errors">
+          <Table
+            caption={
+              members.length === 0
+                ? undefined
+                : `${members.filter(isBetter).length} of ${members.length} nodes did better than the base rate.`
+            }
+            head={["Who", "Error", "Base rate's error", "It did"]}
+            rows={[
+              ["Committee", ...listErrors(skill)],
+              ...members.map((one) => [
+                <>
+                  Node {one.member} <span class="soft wide">{models[one.member]}</span>
+                </>,
+                ...listErrors(one),
+              ]),
+            ]}
+          />
+        </div>
       )}
-      <Seats seats={seats} models={models} kinds={kinds} />
-      {failed.length > 0 && (
-        <details>
-          <summary>This node has {count(failed.length, "problem")} for its operator</summary>
-          <ul>
-            {failed.map(({ name, advice }) => (
-              <li key={name}>
-                <b>{name}</b>: {advice}
-              </li>
-            ))}
-          </ul>
-        </details>
+      <Table
+        head={["Chance of a fall", "Forecasts with a fall"]}
+        rows={bins.map((bin) => [`${bin.fromBps / 100} to ${percent(bin.toBps)}`, spellFalls(bin)])}
+      />
+      {course !== undefined && (
+        <Table
+          head={["From", "Mean forecast", "Forecasts with a fall"]}
+          rows={course.periods.map((one) => [utc(one.time), percent(one.meanBps), spellFalls(one)])}
+        />
       )}
-      {checks.length > 0 && failed.length === 0 && <p>This node finds nothing wrong with itself.</p>}
     </section>
   );
 }

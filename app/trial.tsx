@@ -37,6 +37,7 @@ const nameModel = ({ name, modelHash }: ModelLabel): string => name ?? withNames
 const mentionCard = ({ cardUri }: TrialModel): string =>
   cardUri === "" ? "" : `The registry names its card as “${cardUri}”.`;
 
+type Errors = Pick<TrialEvidence, "brierLoss" | "committeeLoss">;
 type JudgedModel = TrialModel & { readonly evidence: TrialEvidence };
 
 /** What the DAO reads before it gives a model a seat. */
@@ -53,13 +54,13 @@ export function Trial({ trial, markets, seatedModels = [] }: PageState) {
       <h2>Models on trial</h2>
       <p>A model in shadow is judged on chain beside the committee, and counts in no score.</p>
       {missing !== undefined && <p class="doubt">{MISSING[missing]}</p>}
-      {judged.length > 0 && (
-        <div class="trial-columns">
-          <Scores judged={judged} seatedModels={seatedModels} />
-          <Outcomes judged={judged} outcomes={trial.outcomes} markets={markets} />
-        </div>
-      )}
+      {judged.length > 0 && <Scores judged={judged} seatedModels={seatedModels} />}
       <Unjudged {...trial} />
+      {judged.length > 0 && (
+        <Fold title="The newest forecasts, and what happened">
+          {() => <Outcomes judged={judged} outcomes={trial.outcomes} markets={markets} />}
+        </Fold>
+      )}
       {models.length > 0 && <Fold title="Hashes, and each node's record">{() => models.map(Details)}</Fold>}
     </section>
   );
@@ -76,64 +77,70 @@ interface ScoresProps {
   readonly seatedModels: readonly ModelLabel[];
 }
 
-/** Scores of different outcomes cannot be compared, so each set of outcomes gets its own row of the committee. */
+/** By how much an error exceeds the committee's on the same outcomes, as a share of that. */
+const computeExcess = ({ brierLoss, committeeLoss }: Errors): number =>
+  brierLoss === committeeLoss ? 0 : brierLoss / committeeLoss - 1;
+
+function describeExcess(errors: Errors): string {
+  const excess = computeExcess(errors);
+  if (Math.abs(excess) < 0.0005) return "the same error";
+  if (excess > 9) return "over ten times the error";
+
+  return `${exactly(1e4 * Math.abs(excess))} ${excess < 0 ? "less" : "more"} error`;
+}
+
+/** A bar ends at this excess. The scale is fixed, so that a small difference looks small. */
+const WIDEST_EXCESS = 0.25;
+
+function Comparison(model: JudgedModel) {
+  const { evidence } = model;
+  const excess = computeExcess(evidence);
+  const width = 50 * Math.min(1, Math.abs(excess) / WIDEST_EXCESS);
+
+  return (
+    <li key={model.modelHash}>
+      <span>
+        <RowName
+          name={<b>{model.kind === null ? "Unknown kind" : describeKind(model)}</b>}
+          note={nameModel(model)}
+        />
+      </span>
+      <span class="excess" aria-hidden="true">
+        <span style={{ left: `${excess < 0 ? 50 - width : 50}%`, width: `${width}%` }} />
+      </span>
+      <span>
+        <RowName
+          name={<b>{describeExcess(evidence)}</b>}
+          note={`mean forecast ${exactly(evidence.meanBps)}`}
+        />
+      </span>
+    </li>
+  );
+}
+
+/** A trial has outcomes of its own, so a model's error means something only against the committee's on those. */
 function Scores({ judged, seatedModels }: ScoresProps) {
   const groups = groupByEvidence(judged);
   const kinds = seatedModels.map(describeKind);
   const seats = [...new Set(kinds)].map((kind) => `${kinds.filter((one) => one === kind).length} × ${kind}`);
 
-  const listRows = ({ models, shared }: (typeof groups)[number]) => {
-    const fell = (
-      <RowName
-        name={exactly((10_000 * shared.falls) / shared.outcomes)}
-        note={`${shared.falls} of ${shared.outcomes}`}
-      />
-    );
-
-    return [
-      ...models.map((model) => [
-        <RowName
-          name={<b>{model.kind === null ? "Unknown kind" : describeKind(model)}</b>}
-          note={nameModel(model)}
-        />,
-        <b>{model.evidence.brierLoss.toFixed(4)}</b>,
-        exactly(model.evidence.meanBps),
-        fell,
-      ]),
-      [
-        <RowName
-          name={<b>Committee</b>}
-          note={seats.length > 0 ? `today ${seats.join(", ")}` : "as it was then"}
-        />,
-        <b>{shared.committeeLoss.toFixed(4)}</b>,
-        exactly(shared.committeeMeanBps),
-        fell,
-      ],
-    ];
-  };
-
   return (
     <section>
-      <h3>Brier scores of the last 30 days</h3>
-      <div class="scrolls" tabIndex={0} role="region" aria-label="Brier scores">
-        <Table head={["Model", "Brier score", "Mean forecast", "Fell"]} rows={groups.flatMap(listRows)} />
-      </div>
+      <ul class="comparisons" aria-label="Errors against the committee">
+        {judged.map(Comparison)}
+      </ul>
+      <p class="soft small">
+        The middle line is the committee ({seats.length > 0 ? `today ${seats.join(", ")}` : "as it was then"})
+        on the same outcomes, and left is better. An outcome is whether one asset fell after one round.
+      </p>
       {groups.map(({ models, shared }, index) => (
         <Basis
           key={index}
-          whose={
-            groups.length === 1 ? "These scores" : `The scores beside ${listNames(models.map(nameModel))}`
-          }
+          whose={groups.length === 1 ? "These scores" : `The scores of ${listNames(models.map(nameModel))}`}
           {...shared}
         />
       ))}
       {judged.map(Doubts)}
-      <p class="soft small">
-        The Brier score is the mean squared error, from 0 to 1, and lower is better. A row of the committee
-        covers the same outcomes as the models right above it. An outcome is whether one asset fell after one
-        round, however many nodes signed the forecast. Forecasts of one day overlap, and count little more
-        than a single one. The sections below count other forecasts, so their errors differ.
-      </p>
     </section>
   );
 }
@@ -213,7 +220,6 @@ function Outcomes({ judged, outcomes, markets }: OutcomesProps) {
 
   return (
     <section>
-      <h3>Chance of a fall, and what happened</h3>
       <div class="scrolls" tabIndex={0} role="region" aria-label="Forecasts and outcomes">
         <Table head={["Outcome", "Committee", ...judged.map(nameColumn)]} rows={rows} />
       </div>
@@ -265,12 +271,12 @@ function Details(model: TrialModel) {
         <div class="scrolls" tabIndex={0} role="region" aria-label={`Records of ${nameModel(model)}`}>
           <Table
             caption="The contract's totals since the trial began"
-            head={["Signed by", "Forecasts", "Brier score", "Committee's"]}
+            head={["Signed by", "Forecasts", "Brier score", "Against the committee"]}
             rows={records.map(({ member, forecasts, brierLoss, committeeLoss }) => [
               `Node ${member}`,
               forecasts,
               brierLoss.toFixed(4),
-              committeeLoss.toFixed(4),
+              describeExcess({ brierLoss, committeeLoss }),
             ])}
           />
         </div>

@@ -19,7 +19,10 @@ interface Judged {
 }
 
 const TENTH_BPS = 1_000;
+const HOUR = 3_600;
 const DAY = 86_400;
+/** So many bars fit a phone. */
+const MOST_PERIODS = 48;
 
 /** Compares forecasts with what came of them. */
 export function outcomesOf(markets: readonly Past[]): OutcomesState {
@@ -35,17 +38,34 @@ export function outcomesOf(markets: readonly Past[]): OutcomesState {
       return { member, ...skillOf(all), ...(modelHashes.length > 0 && { modelHashes }) };
     });
   return {
-    ...(judged.length === 0 ? {} : { skill: skillOf(judged), members }),
+    ...(judged.length === 0 ? {} : { skill: skillOf(judged), members, course: traceCourse(judged) }),
     days: new Set(judged.map(({ time }) => Math.floor(time / DAY))).size,
     bins: [...tenths]
       .sort(([a], [b]) => a - b)
       .map(([tenth, all]) => ({
         fromBps: tenth * TENTH_BPS,
         toBps: (tenth + 1) * TENTH_BPS,
-        forecasts: all.length,
-        fell: all.filter(({ fell }) => fell).length,
+        ...tally(all),
       })),
   };
+}
+
+const tally = (all: readonly Judged[]): Record<"forecasts" | "fell" | "meanBps", number> => ({
+  forecasts: all.length,
+  fell: all.filter(({ fell }) => fell).length,
+  meanBps: skillOf(all).meanBps,
+});
+
+function traceCourse(judged: readonly Judged[]): NonNullable<OutcomesState["course"]> {
+  const times = [...new Set(judged.map(({ time }) => time))];
+  const shortest = (Math.max(...times) - Math.min(...times)) / MOST_PERIODS;
+  const periodSeconds = [1, 3, 6, 12].map((hours) => hours * HOUR).find((one) => one > shortest) ?? DAY;
+
+  const periods = [...Map.groupBy(judged, ({ time }) => time - (time % periodSeconds))]
+    .sort(([a], [b]) => a - b)
+    .map(([time, all]) => ({ time, ...tally(all) }));
+
+  return { periodSeconds, periods };
 }
 
 function skillOf(all: readonly Pick<Judged, "scoreBps" | "fell">[]): SkillState {

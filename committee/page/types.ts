@@ -52,7 +52,14 @@ export interface OutcomesState {
     readonly forecasts: number;
     /** How many of them the fall came after. */
     readonly fell: number;
+    /** The mean of the forecasts. Absent in older recordings. */
+    readonly meanBps?: number;
   }[];
+  /** The same forecasts by the period that begins at `time`, the oldest first. Absent where nothing is judged. */
+  readonly course?: {
+    readonly periodSeconds: number;
+    readonly periods: readonly Readonly<Record<"time" | "forecasts" | "fell" | "meanBps", number>>[];
+  };
   /** Days that the forecasts are of: those of one day overlap. */
   readonly days: number;
   /** How the committee's median and each member did; absent where nothing is judged. */

@@ -96,10 +96,13 @@ describe("The pages", () => {
       expect(rows.map((row) => row.replaceAll(/\s+/g, " "))[1]).to.match(/25 % 43 %$/);
       await expectUsable(page);
       await page.evaluate(() => (location.hash = "#/record"));
+      await page.getByRole("img", { name: /^Calibration.*72 of 212 fell/ }).waitFor();
+      expect(await page.locator("table").count()).to.equal(0);
+      await page.getByText("These figures as tables").click();
       await says(page, "34 % of 212");
       await says(page, "The committee did worse than always saying 34 %");
-      await says(page, "It forecast 25 % on average, so it expected too few falls.");
-      await says(page, "1 of 2 nodes did better than that base rate.");
+      await says(page, "It expected too few falls.");
+      await says(page, "1 of 2 nodes did better than the base rate.");
     });
   });
 

@@ -60,7 +60,15 @@ function visitTrial(trial: Partial<TrialState> | null, test: (page: Page) => Pro
 }
 
 async function readRows(page: Page, name: string): Promise<readonly string[]> {
-  const rows = await page.getByRole("region", { name }).getByRole("row").allInnerTexts();
+  const region = page.getByRole("region", { name });
+  await region.waitFor();
+  const rows = await region.getByRole("row").allInnerTexts();
+
+  return rows.map((row) => row.replaceAll(/\s+/g, " ").trim());
+}
+
+async function readComparisons(page: Page): Promise<readonly string[]> {
+  const rows = await page.locator(".comparisons li").allInnerTexts();
 
   return rows.map((row) => row.replaceAll(/\s+/g, " ").trim());
 }
@@ -68,12 +76,13 @@ async function readRows(page: Page, name: string): Promise<readonly string[]> {
 describe("The models on trial", () => {
   it("stand beside the committee with their forecasts and how little these show, on a phone and at a desk", () =>
     visitTrial({ models: [CNN, TRANSFORMER], outcomes: [FALL] }, async (page) => {
-      expect(await readRows(page, "Brier scores")).to.deep.equal([
-        "Model Brier score Mean forecast Fell",
-        "CNN gramian-cnn 0.1000 5.9 % 33.3 % 6 of 18",
-        "Transformer cross-asset-transformer 0.2531 5.9 % 33.3 % 6 of 18",
-        "Committee today 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
+      expect(await readComparisons(page)).to.deep.equal([
+        "CNN gramian-cnn 58.0 % less error mean forecast 5.9 %",
+        "Transformer cross-asset-transformer 6.3 % more error mean forecast 5.9 %",
       ]);
+      await says(page, "today 2 × LSTM, 1 × unknown");
+
+      await page.getByText("The newest forecasts").click();
       expect(await readRows(page, "Forecasts and outcomes")).to.deep.equal([
         "Outcome Committee CNN Transformer",
         "WETH fell 1 Jan, 00:00 UTC 21.9 % 18.9 % 18.7 %",
@@ -84,11 +93,12 @@ describe("The models on trial", () => {
       const hidden = await page
         .locator(".trial .scrolls")
         .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
-      expect(hidden, "no column is out of sight").to.deep.equal([0, 0]);
+      expect(hidden, "no column is out of sight").to.deep.equal([0]);
 
       await page.getByText("Hashes, and each node's record").click();
       await says(page, CNN.modelHash);
-      expect(await readRows(page, "Records of gramian-cnn")).to.include("Node 3 18 0.1000 0.2382");
+      expect(await readRows(page, "Records of gramian-cnn")).to.include("Node 3 18 0.1000 58.0 % less error");
+      expect(await textOf(page), "the committee has one error").not.to.contain("0.2382");
       for (const { viewport, colorScheme } of LOOKS) {
         await page.setViewportSize(viewport);
         await page.emulateMedia({ colorScheme });
@@ -108,11 +118,9 @@ describe("The models on trial", () => {
     const disputed = { ...CNN, stage: "active", evidence: { ...EVIDENCE, disputed: 2 } } as const;
 
     return visitTrial({ models: [disputed, { ...STRANGER, evidence }], outcomes: [FALL] }, async (page) => {
-      expect((await readRows(page, "Brier scores")).slice(2)).to.deep.equal([
-        "Committee today 2 × LSTM, 1 × unknown 0.2382 5.8 % 33.3 % 6 of 18",
-        "Unknown kind 0x5a5a…5a5a 0.1000 5.9 % 0.0 % 0 of 900",
-        "Committee today 2 × LSTM, 1 × unknown 0.0100 5.8 % 0.0 % 0 of 900",
-      ]);
+      expect((await readComparisons(page))[1]).to.contain("Unknown kind 0x5a5a…5a5a 900.0 % more error");
+
+      await page.getByText("The newest forecasts").click();
       expect((await readRows(page, "Forecasts and outcomes"))[1]).to.contain("21.9 % 18.9 % not judged");
       await says(page, "900 outcomes from 29 days, with no fall. A month has few crashes");
       await says(page, "gramian-cnn has been activated");
@@ -174,7 +182,7 @@ describe("A seat whose model has changed", () => {
 
     return visit({ path: "record", routes: stateOf(state) }, async (page) => {
       await page.setViewportSize({ width: 1_280, height: 800 });
-      await says(page, "Base rate's error");
+      await page.getByText("These figures as tables").click();
       await test(page);
     });
   }
@@ -183,7 +191,7 @@ describe("A seat whose model has changed", () => {
     visitWithForecastsOf(CNN, async (page) => {
       await says(page, "The model of node 0 has changed");
       expect(await readRows(page, "Errors")).to.include("Node 0 0.068 0.066 worse");
-      expect((await readRows(page, "Brier scores")).at(-1)).to.contain("Committee as it was then");
+      await says(page, "the committee (as it was then)");
     }));
 
   it("is named beside its errors once they are all its own", () =>

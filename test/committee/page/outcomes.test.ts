@@ -21,8 +21,8 @@ describe("outcomesOf", () => {
       past([1_500, null, null, null, null, null], prices.with(2, 90.1)),
     ]);
     expect(bins).to.deep.equal([
-      { fromBps: 1_000, toBps: 2_000, forecasts: 3, fell: 1 },
-      { fromBps: 9_000, toBps: 10_000, forecasts: 2, fell: 0 },
+      { fromBps: 1_000, toBps: 2_000, forecasts: 3, fell: 1, meanBps: 1_467 },
+      { fromBps: 9_000, toBps: 10_000, forecasts: 2, fell: 0, meanBps: 10_000 },
     ]);
     expect(days).to.equal(1);
   });
@@ -46,6 +46,19 @@ describe("outcomesOf", () => {
       { member: 0, forecasts: 2, brierLoss: 0, meanBps: 5_000, baseRateBps: 5_000, baseLoss: 0.25 },
       { member: 1, forecasts: 1, brierLoss: 0.25, meanBps: 5_000, baseRateBps: 0, baseLoss: 0 },
     ]);
+  });
+
+  it("traces forecasts and falls over time, in periods that grow with the span and have gaps", () => {
+    expect(outcomesOf([past([3_000, null, 500], [100, 90, 90, 90, 90])]).course).to.deep.equal({
+      periodSeconds: HOUR,
+      periods: [
+        { time: 0, forecasts: 1, fell: 1, meanBps: 3_000 },
+        { time: 2 * HOUR, forecasts: 1, fell: 0, meanBps: 500 },
+      ],
+    });
+
+    const month = Array.from({ length: 720 }, () => 100);
+    expect(outcomesOf([past(month, month)]).course!.periods).to.have.length(30);
   });
 
   it("leaves out forecasts that are not over, and those with a price missing", () => {
