@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { WrongChain, chainName, sentenceOf, switchChain } from "./wallet.ts";
+import { WrongChain, chainName, chainOf, sentenceOf, switchChain } from "./wallet.ts";
 import type { Provider, Sending, Transaction } from "./wallet.ts";
 import { readAccount, useWallet } from "./wallets.ts";
 
@@ -40,6 +40,14 @@ export function useSending(chainId: number, then = "Try again.") {
     };
     const change = async () => {
       await switchChain(provider, chainId);
+
+      // Some wallets answer as if they had switched, and stay where they are.
+      const own = await chainOf(provider);
+      if (own !== chainId)
+        throw new WrongChain(
+          `Your wallet is still on ${chainName(own)}. Choose ${chainName(chainId)} in the wallet itself.`,
+        );
+
       return `Your wallet is on ${chainName(chainId)}. ${then}`;
     };
     try {
