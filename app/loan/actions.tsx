@@ -1,5 +1,6 @@
 import { Status, WalletChoice } from "../sending.tsx";
 import { CopyBatch } from "./copy-batch.tsx";
+import { useOwnerButton } from "./owner-actions.tsx";
 import type { Acting } from "./owner-actions.tsx";
 import { Explanation, Statements } from "./parts.tsx";
 import { encodeClearing, encodeRevocation } from "./protect-calls.ts";
@@ -12,8 +13,15 @@ export interface Editing {
   readonly onEdit: (offer: OfferView | null) => void;
 }
 
-export function ProtectionButtons(props: Acting & Editing & { readonly isEditing: boolean }) {
-  const { place, offer, canEnd, button, news, isOwner, isEditing, onEdit } = props;
+interface ButtonsProps extends Acting, Editing {
+  readonly isEditing: boolean;
+  /** Repaying comes first then, and `Ending` stands apart. */
+  readonly isAtRisk?: boolean;
+}
+
+export function ProtectionButtons(props: ButtonsProps) {
+  const { place, offer, button, news, isOwner, isEditing, isAtRisk = false, onEdit } = props;
+  const canEnd = props.canEnd && !isAtRisk;
 
   return (
     <>
@@ -21,7 +29,7 @@ export function ProtectionButtons(props: Acting & Editing & { readonly isEditing
         {offer !== null && (
           <button
             type="button"
-            class={offer.isNeeded && !isEditing ? "" : "quiet"}
+            class={offer.isNeeded && !isEditing && !isAtRisk ? "" : "quiet"}
             aria-expanded={isEditing}
             onClick={() => {
               onEdit(isEditing ? null : offer);
@@ -35,6 +43,19 @@ export function ProtectionButtons(props: Acting & Editing & { readonly isEditing
       {isOwner && canEnd && !isEditing && <WalletChoice />}
       {!isEditing && <Status news={news} />}
     </>
+  );
+}
+
+/** For a loan at risk, whose owner must not take this for the remedy. */
+export function Ending({ canEnd, place }: Acting) {
+  const { isOwner, button, news } = useOwnerButton(place);
+  if (!canEnd || !isOwner) return null;
+
+  return (
+    <section class="ending small">
+      {button("End the protection", (sending) => revoke(place, sending), "quiet")}
+      <Status news={news} />
+    </section>
   );
 }
 

@@ -53,7 +53,7 @@ export function CopyBatch({ batch, hold = null, children, ...origin }: CopyBatch
           from the loan's address, on {chainName(origin.chainId)} and without any value.
         </p>
         {steps.map(({ what, transaction: { to, data } }, i) => (
-          <div key={to} role="group" aria-label={what}>
+          <div key={i} role="group" aria-label={what}>
             {!isSingle && (
               <b>
                 {i + 1}. {withNames(what, {})}

@@ -1,5 +1,5 @@
 import type { ByScore, FallChance, LoanState } from "../../committee/page/borrower/types.ts";
-import { exactly, healthInWords, price, triggerInWords, usd, utc, withNames } from "../format.ts";
+import { exactly, healthInWords, percent, price, triggerInWords, usd, utc, withNames } from "../format.ts";
 import {
   describeLiquidationPrice,
   describeMarketWay,
@@ -126,19 +126,30 @@ export function describeLiquidation(
   };
 }
 
-function describeChance({ dayBps, threeDaysBps, bound }: FallChance, fallBps: number): ChanceView {
-  const say = (bps: number | null): string =>
-    bps === null ? "unknown" : bps < 10 ? "below 0.1\u00a0%" : `${bound ?? ""} ${exactly(bps)}`.trim();
+/** Backtests bear about one digit, and less below 1 %: see "How far to trust the chance" in docs/page.md. */
+function spellChance(bps: number | null, bound: FallChance["bound"]): string {
+  if (bps === null) return "unknown";
+  if (bps < 1_00 && bound === "at least") return "unknown";
+  if (bps < 10) return "well below 1\u00a0%";
+  if (bps < 1_00) return "up to about 1\u00a0%";
 
+  const stepBps = bps < 10_00 ? 1_00 : 5_00;
+  const round = { "at least": Math.floor, "at most": Math.ceil, about: Math.round }[bound ?? "about"];
+  const roundedBps = round(bps / stepBps) * stepBps;
+
+  return roundedBps > 95_00 ? "above 95\u00a0%" : `${bound ?? "about"} ${percent(roundedBps)}`;
+}
+
+function describeChance({ dayBps, threeDaysBps, bound }: FallChance, fallBps: number): ChanceView {
   return {
     title: `The chance that its collateral falls by ${exactly(fallBps)}`,
-    day: say(dayBps),
-    threeDays: say(threeDaysBps),
+    day: spellChance(dayBps, bound),
+    threeDays: spellChance(threeDaysBps, bound),
   };
 }
 
 const explainChance = ({ models, hour }: FallChance): string =>
-  `The chance is the median of ${models} members' models, which this node ran on the prices up to ${utc(hour)}. It is not signed.`;
+  `The chance is the median of ${models} members' models, which this node ran on the prices up to ${utc(hour)}. It is not signed. In a backtest, three-day chances between 0.1 and 1\u00a0% came true about twice as often as forecast.`;
 
 /** Where a health of 1 stands on the gauge. */
 const LIQUIDATION_PLACE = 0.15;

@@ -1,19 +1,22 @@
 import { useState } from "preact/hooks";
 import { AssetMark } from "../asset-mark.tsx";
-import { Clearings, EndBatch, ProtectionButtons } from "./actions.tsx";
+import { TransactionLink } from "../transaction-link.tsx";
+import { Clearings, EndBatch, Ending, ProtectionButtons } from "./actions.tsx";
 import { useOwnerActions } from "./owner-actions.tsx";
 import type { Owner } from "./owner-actions.tsx";
-import { Explanation, Gauge, Statements } from "./parts.tsx";
+import { Explanation, Gauge, KeyFigure, Statements } from "./parts.tsx";
+import { RemedyButtons, RemedyForm } from "./remedy-form.tsx";
 import { TermsForm } from "./terms-form.tsx";
 import type {
   ChanceView,
   EmptyPoolView,
-  Figure,
   Holding,
   LoanView,
   LoansView,
   OfferView,
   ProtectionView,
+  Remedy,
+  SaleView,
 } from "./types.ts";
 
 interface Owned {
@@ -35,13 +38,25 @@ export const LoanList = ({ warnings, loans, emptyPools, asOf, owner }: LoansView
 );
 
 function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
-  const { verdict, protection, referenceHealth, gauge } = loan;
+  const { verdict, protection, referenceHealth, gauge, remedies, sale } = loan;
   const acting = useOwnerActions(owner, protection);
   const [opened, setOpened] = useState<OfferView | null>(null);
+  const [remedy, setRemedy] = useState<Remedy | null>(null);
+  const [paid, setPaid] = useState("");
+
+  const closeRemedy = (news: string): void => {
+    setRemedy(null);
+    setPaid(news);
+  };
+  const openRemedy = (chosen: Remedy): void => {
+    setRemedy(chosen);
+    setPaid("");
+  };
 
   return (
     <article class="loan">
       <div>
+        {sale !== null && <Sale {...sale} />}
         <section class={`summary ${verdict.tone}${loan.isOutdated ? " outdated" : ""}`}>
           <h2 aria-live="polite" tabIndex={-1}>
             {verdict.sentence}
@@ -52,14 +67,29 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
             <KeyFigure {...loan.liquidationPrice} kind="" />
           </div>
           {gauge !== null && <Gauge {...gauge} />}
-          <Protection {...protection} />
+          <p role="status" class={paid === "" ? "" : "note"}>
+            {paid}
+          </p>
+          {!remedies.isUrgent && <Protection {...protection} />}
           <p class="advice">
             <b>What to do:</b> {loan.advice}
           </p>
+          {remedies.isUrgent && owner !== null && (
+            <RemedyButtons {...remedies} opened={remedy} onOpen={openRemedy} />
+          )}
+          {remedies.isUrgent && <Protection {...protection} />}
           {acting !== null && (
-            <ProtectionButtons {...acting} isEditing={opened !== null} onEdit={setOpened} />
+            <ProtectionButtons
+              {...acting}
+              isEditing={opened !== null}
+              isAtRisk={remedies.isUrgent}
+              onEdit={setOpened}
+            />
           )}
         </section>
+        {owner !== null && remedy !== null && (
+          <RemedyForm key={remedy.kind} {...remedies} owner={owner} opened={remedy} onClose={closeRemedy} />
+        )}
         {acting !== null && opened !== null && (
           <TermsForm {...acting} opened={opened} verdict={verdict} onEdit={setOpened} />
         )}
@@ -74,17 +104,19 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
           ))}
           {acting !== null && <Clearings {...acting} isUrgent={false} />}
           {acting !== null && <EndBatch {...acting} />}
+          {acting !== null && remedies.isUrgent && <Ending {...acting} />}
         </div>
       </div>
     </article>
   );
 }
 
-function EmptyPool({ sentence, protection, topics, owner }: Omit<EmptyPoolView, "key"> & Owned) {
+function EmptyPool({ sale, sentence, protection, topics, owner }: Omit<EmptyPoolView, "key"> & Owned) {
   const acting = useOwnerActions(owner, protection);
 
   return (
     <section class="panel narrow">
+      {sale !== null && <Sale {...sale} />}
       <p>{sentence}</p>
       {protection !== null && <Protection {...protection} />}
       {acting !== null && <ProtectionButtons {...acting} isEditing={false} onEdit={() => undefined} />}
@@ -96,27 +128,28 @@ function EmptyPool({ sentence, protection, topics, owner }: Omit<EmptyPoolView, 
   );
 }
 
-const KeyFigure = ({ label, value, caption, asset, kind }: Figure & { readonly kind: string }) => (
-  <p class={`figure ${kind}`}>
-    <span>{label}</span>{" "}
-    <b>
-      {asset !== undefined && <AssetMark name={asset} />}
-      {value}
-    </b>{" "}
-    <small>{caption}</small>
-  </p>
+const Sale = ({ isLiquidation, sentence, detail, when, evidence }: SaleView) => (
+  <section class={`sale ${isLiquidation ? "second" : "first"}`}>
+    <h2 aria-live="polite">{sentence}</h2>
+    <p>{detail}</p>
+    <div class="soft">
+      <span>{when}</span>
+      {evidence !== null && <TransactionLink {...evidence} />}
+    </div>
+  </section>
 );
 
 const SHIELD = "M12 2 4 5v6c0 5 3.3 9 8 11 4.7-2 8-6 8-11V5z";
 
-const Protection = ({ tone, sentence, detail, isProtected }: ProtectionView) => (
+const Protection = ({ tone, sentence, detail, isProtected, isFrozenOut }: ProtectionView) => (
   <p class={`shield ${tone}`}>
     <svg viewBox="0 0 24 24" aria-hidden="true">
       <path d={SHIELD} />
       <path d={isProtected ? "m8 12 3 3 5-6" : "M12 7v6m0 3.5v.1"} />
     </svg>
     <span>
-      <b aria-live="polite">{sentence}</b> {detail}
+      <b aria-live="polite">{sentence}</b> {detail}{" "}
+      {isFrozenOut && <a href="#/markets">When it began, and how it ends</a>}
     </span>
   </p>
 );

@@ -2,7 +2,7 @@ import { useRef } from "preact/hooks";
 import { useSending } from "../sending.tsx";
 import type { Sending } from "../wallet.ts";
 import { useWallet } from "../wallets.ts";
-import { headOf } from "./protect.ts";
+import { headOf } from "./transact.ts";
 import type { ProtectionView } from "./types.ts";
 
 /** Whose loan the page shows, and what it needs to change the protection. */
@@ -21,18 +21,12 @@ export type Acting = NonNullable<ReturnType<typeof useOwnerActions>>;
 
 type Action = (sending: Sending) => Promise<void>;
 
-/** Buttons that only the wallet of the loan's owner gets, and what became of the last click. Null where nothing can be changed. */
-export function useOwnerActions(owner: Owner | null, protection: ProtectionView | null) {
+/** Buttons that only the wallet of the loan's owner gets, and what became of the last click. */
+export function useOwnerButton(owner: Owner | null) {
   const { news, isBusy, start } = useSending(owner?.chainId ?? 0);
   const { account } = useWallet();
-  const isStale = useIsStale(
-    news,
-    isBusy || owner?.isBehind === true ? null : (protection?.sentence ?? null),
-  );
-  const actions = protection?.actions ?? null;
-  if (owner === null || actions === null) return null;
 
-  const isOwner = account?.toLowerCase() === owner.owner;
+  const isOwner = owner !== null && account?.toLowerCase() === owner.owner;
   const button = (name: string, action: Action, tone = "") =>
     start !== null &&
     isOwner && (
@@ -48,6 +42,19 @@ export function useOwnerActions(owner: Owner | null, protection: ProtectionView 
         {name}
       </button>
     );
+
+  return { news, isBusy, isOwner, button };
+}
+
+/** The same for changes of the protection. Null where nothing can be changed. */
+export function useOwnerActions(owner: Owner | null, protection: ProtectionView | null) {
+  const { news, isBusy, isOwner, button } = useOwnerButton(owner);
+  const isStale = useIsStale(
+    news,
+    isBusy || owner?.isBehind === true ? null : (protection?.sentence ?? null),
+  );
+  const actions = protection?.actions ?? null;
+  if (owner === null || actions === null) return null;
 
   const place = { ...owner, pool: actions.pool, deleverager: actions.deleverager };
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
-import type { Cost, GaugeView, Statement, Topic } from "./types.ts";
+import { AssetMark } from "../asset-mark.tsx";
+import type { Cost, Figure, GaugeView, Statement, Topic } from "./types.ts";
 
 export const Statements = ({ of }: { readonly of: readonly Statement[] }) => (
   <>
@@ -28,6 +29,17 @@ export const Explanation = ({
       {children}
     </section>
   </details>
+);
+
+export const KeyFigure = ({ label, value, caption, asset, kind }: Figure & { readonly kind: string }) => (
+  <p class={`figure ${kind}`}>
+    <span>{label}</span>{" "}
+    <b>
+      {asset !== undefined && <AssetMark name={asset} />}
+      {value}
+    </b>{" "}
+    <small>{caption}</small>
+  </p>
 );
 
 export const Costs = ({ of }: { readonly of: readonly Cost[] }) => (

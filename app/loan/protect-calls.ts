@@ -3,7 +3,7 @@ import type { Offer } from "../../committee/page/borrower/types.ts";
 import { word } from "../wallet.ts";
 import type { Transaction } from "../wallet.ts";
 
-/** What is asked of the deleverager, the pool and its aTokens. */
+/** What is asked of the deleverager, the pool and its tokens. */
 export const SELECTORS = {
   "protect((address[],address[],uint16,uint16,uint16,uint40),(address,uint256,uint256,uint8,bytes32,bytes32)[])":
     "0xbde36bcd",
@@ -12,6 +12,9 @@ export const SELECTORS = {
   "getUserAccountData(address)": "0xbf92857c",
   "getUserConfiguration(address)": "0x4417a583",
   "setUserUseReserveAsCollateral(address,bool)": "0x5a3b74b9",
+  "repay(address,uint256,uint256,address)": "0x573ade81",
+  "supply(address,uint256,address,uint16)": "0x617ba037",
+  "balanceOf(address)": "0x70a08231",
   "allowance(address,address)": "0xdd62ed3e",
   "approve(address,uint256)": "0x095ea7b3",
   "nonces(address)": "0x7ecebe00",
@@ -51,7 +54,7 @@ const PROTECT: Name =
 export const encode = (name: Name, words: readonly Word[]): string =>
   SELECTORS[name] + words.map(word).join("");
 
-const encodeCall = (to: string, name: Name, words: readonly Word[]): Transaction => ({
+export const encodeCall = (to: string, name: Name, words: readonly Word[]): Transaction => ({
   to,
   value: "0x0",
   data: encode(name, words),

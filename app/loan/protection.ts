@@ -43,7 +43,7 @@ export interface ProtectionPart extends Part {
 }
 
 function describeUnknown(verdict: Verdict, hasTerms = false): ProtectionPart {
-  const view = { ...verdict, isProtected: false, detail: null, actions: null };
+  const view = { ...verdict, isProtected: false, detail: null, isFrozenOut: false, actions: null };
 
   return { view, hasTerms, isDue: false, triggers: null, warnings: [], topics: [] };
 }
@@ -96,6 +96,7 @@ export function describeProtection(loan: LoanState | undefined, context: Context
         : judgeProtection(protection, loan, isProtected)),
       isProtected,
       detail,
+      isFrozenOut: hasTerms && context.state.seatless === undefined && isFrozenOut(protection, loan),
       actions: actions && {
         ...actions,
         offer,
@@ -110,6 +111,10 @@ export function describeProtection(loan: LoanState | undefined, context: Context
     topics: [describeTerms(protection, loan, context), ...describeKeepers(protection, loan, context.isRun)],
   };
 }
+
+const isFrozenOut = ({ obstacles }: ProtectionState, loan: LoanState | undefined): boolean =>
+  obstacles.some((one) => blocks(one) && one.reason === "AssetStopped") &&
+  loan?.assets.some(({ stopped }) => stopped === "frozen" || stopped === "paused") === true;
 
 /** Of an address that owes nothing. */
 const judgeIdleTerms = (terms: Terms | null, time: number): Verdict => ({

@@ -1,9 +1,10 @@
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useId, useRef, useState } from "preact/hooks";
 import { triggerInWords } from "../format.ts";
 import { Status, WalletChoice } from "../sending.tsx";
 import type { Sending } from "../wallet.ts";
 import type { Editing } from "./actions.tsx";
 import { CopyBatch } from "./copy-batch.tsx";
+import { FormPanel } from "./form-panel.tsx";
 import type { Acting } from "./owner-actions.tsx";
 import { Costs, Explanation, Gauge, Statements } from "./parts.tsx";
 import { protect } from "./protect.ts";
@@ -32,29 +33,15 @@ export function TermsForm(
   const offer = (last.current = props.offer ?? last.current);
   const [typed, setTyped] = useState(() => prefillTerms(offer, place.time));
 
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    heading.current?.focus({ preventScroll: true });
-    heading.current?.parentElement?.scrollIntoView();
-
-    // The button that opened the form may be gone when it closes.
-    const verdict = heading.current?.closest(".loan")?.querySelector<HTMLElement>(".summary h2");
-    return () => {
-      if (
-        document.activeElement === document.body ||
-        heading.current?.parentElement?.contains(document.activeElement)
-      )
-        verdict?.focus();
-    };
-  }, []);
-
   const { faults, warnings, preview } = describeTerms(typed, offer, place.time);
 
   return (
-    <section class="panel terms-form">
-      <h2 ref={heading} tabIndex={-1}>
-        Choose the terms
-      </h2>
+    <FormPanel
+      title="Choose the terms"
+      onClose={() => {
+        onEdit(null);
+      }}
+    >
       <div class="presets" role="group" aria-label="Presets">
         {listPresets(offer.suggested).map(({ name, fields }) => (
           <button
@@ -99,16 +86,7 @@ export function TermsForm(
       {hold === null && <Statements of={warnings} />}
       <Statements of={HOW_IT_WORKS.map((statement) => ({ ...statement, kind: "soft" }))} />
       <Signing {...props} preview={preview} />
-      <button
-        type="button"
-        class="quiet"
-        onClick={() => {
-          onEdit(null);
-        }}
-      >
-        Close
-      </button>
-    </section>
+    </FormPanel>
   );
 }
 

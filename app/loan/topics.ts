@@ -21,13 +21,18 @@ const SAME = 1e-4;
 const findVote = ({ marketId }: VoteOnLoan, known: readonly VoteState[]): VoteState | undefined =>
   known.find((vote) => vote.marketId === marketId);
 
+/** The pool itself gives the loan's health after the calls, so their events would add nothing to it. */
+const NO_EVENTS = "did not give the calls' events";
+
+const isPartlyTried = (vote: VoteState): boolean => gapsOf(vote).some((gap) => !gap.includes(NO_EVENTS));
+
 /** Whether a proposal was tried as a whole, and leaves the loan as healthy as it is. */
 export function isHarmless(effect: VoteOnLoan, health: number | null, known: readonly VoteState[]): boolean {
   const after = effect.after?.health;
   const vote = findVote(effect, known);
   if (after == null || health === null || vote === undefined) return false;
 
-  return after > health * (1 - SAME) && gapsOf(vote).length === 0;
+  return after > health * (1 - SAME) && !isPartlyTried(vote);
 }
 
 /** What proposals would do to a loan. Those that may harm it are warnings, the worst first. */
@@ -36,7 +41,7 @@ export function describeVotes({ votes, health }: LoanState, { state, isRun }: Co
 
   const describe = (effect: VoteOnLoan): Statement => {
     const vote = findVote(effect, state.votes);
-    const isPartial = effect.after !== null && vote !== undefined && gapsOf(vote).length > 0;
+    const isPartial = effect.after !== null && vote !== undefined && isPartlyTried(vote);
 
     return {
       lead: vote?.does[0] === undefined ? "A proposal." : `Proposal: ${plainly(vote.does[0], vote)}`,
@@ -146,7 +151,7 @@ export function describeHistory(history: History | null | undefined): Part {
   };
 }
 
-function describeAmount({ amount, name }: Amount): string {
+export function describeAmount({ amount, name }: Amount): string {
   const digits = amount < 1_000 ? { maximumSignificantDigits: 4 } : { maximumFractionDigits: 0 };
   const figure = amount < 1e-6 ? "under 0.000001" : amount.toLocaleString("en-US", digits);
 

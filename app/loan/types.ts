@@ -1,5 +1,12 @@
 import type { Terms } from "../../committee/jobs/deleverager/terms.ts";
-import type { BorrowerState, Clearing, Offer, PoolOfBorrower } from "../../committee/page/borrower/types.ts";
+import type {
+  BorrowerState,
+  Clearing,
+  Funds,
+  LoanState,
+  Offer,
+  PoolOfBorrower,
+} from "../../committee/page/borrower/types.ts";
 import type { PageState } from "../../committee/page/types.ts";
 
 /** All that the page knows when it draws "My loan". */
@@ -35,9 +42,11 @@ export interface LoansView {
 
 export interface LoanView {
   readonly key: string;
+  readonly sale: SaleView | null;
   readonly verdict: Verdict;
   /** What the borrower should do. */
   readonly advice: string;
+  readonly remedies: RemediesView;
   /** The figures are of a reading that may no longer hold. */
   readonly isOutdated: boolean;
   /** At the pool's prices. */
@@ -57,9 +66,45 @@ export interface LoanView {
 /** A pool in which the address owes nothing. Its terms may still stand. */
 export interface EmptyPoolView {
   readonly key: string;
+  readonly sale: SaleView | null;
   readonly sentence: string;
   readonly protection: ProtectionView | null;
   readonly topics: readonly Topic[];
+}
+
+/** The latest sale of collateral, by a keeper or a liquidator. */
+export interface SaleView {
+  readonly isLiquidation: boolean;
+  readonly sentence: string;
+  readonly detail: string;
+  readonly when: string;
+  /** Null in a run, which has no chain. */
+  readonly evidence: { readonly chainId: number; readonly txHash: string } | null;
+}
+
+export interface RemediesView {
+  readonly pool: string;
+  readonly loan: LoanState;
+  /** The loan is at risk, so the remedies stand before the protection. */
+  readonly isUrgent: boolean;
+  /** What the amount that is filled in would reach. */
+  readonly targetHealth: number;
+  /** Repayments first. */
+  readonly offered: readonly Remedy[];
+  /** Why the others are not offered, a sentence each. */
+  readonly refusals: readonly string[];
+}
+
+export type RemedyKind = "repay" | "add";
+
+/** Repaying one debt, or adding to one collateral. */
+export interface Remedy extends Funds {
+  readonly kind: RemedyKind;
+  readonly name: string;
+  readonly priceUsd: number;
+  /** The largest amount in smallest units, and what sets it. */
+  readonly most: bigint;
+  readonly limit: "balance" | "debt" | "cap";
 }
 
 /** As the style sheet names them: green, amber, red and unknown. */
@@ -129,6 +174,8 @@ export interface ProtectionView extends Verdict {
   readonly isProtected: boolean;
   /** When repaying begins, or the first thing that prevents it. */
   readonly detail: string | null;
+  /** A frozen or paused asset blocks it, and the tab Markets says since when. */
+  readonly isFrozenOut: boolean;
   /** Null where the page can change nothing. */
   readonly actions: ProtectionActions | null;
 }

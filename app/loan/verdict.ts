@@ -10,7 +10,7 @@ import type { Context, Verdict } from "./types.ts";
 const ELEVATED_BPS = 1_00;
 const HIGH_BPS = 10_00;
 /** Below this health the advice names the repayment that would reach it. */
-const ADVISED_HEALTH = 1.1;
+export const ADVISED_HEALTH = 1.1;
 
 /** Answers "Is my loan safe?". Green needs everything to be known. */
 export function judgeLoan(loan: LoanState, context: Context): Verdict {
@@ -160,7 +160,9 @@ function describeRemedy({ assets, alarm }: LoanState, figures: LoanAlarm["atRefe
   const isClosed = assets.some(
     ({ asset, collateralUsd, stopped }) =>
       collateralUsd > 0 &&
-      (stopped === "frozen" || stopped === "paused" || alarm?.assets.some((one) => one.asset === asset)),
+      (stopped === "frozen" ||
+        stopped === "paused" ||
+        alarm?.assets.some((one) => one.asset === asset && !one.referenceUsd)),
   );
   const add = isClosed ? "add other collateral" : "add collateral";
 

@@ -11,6 +11,8 @@ import {
   listHoldings,
 } from "./figures.ts";
 import { describeProtection } from "./protection.ts";
+import { describeRemedies } from "./remedies.ts";
+import { describeLatestSale } from "./sale.ts";
 import { describeHistory, describeStops, describeVotes } from "./topics.ts";
 import type { Context, EmptyPoolView, Knowledge, LoanView, LoansView, Statement } from "./types.ts";
 import { adviseOn, judgeLoan } from "./verdict.ts";
@@ -96,8 +98,10 @@ function describeLoan(loan: LoanState, place: number, context: Context): LoanVie
 
   return {
     key: `${inPool.pool} ${place}`,
+    sale: describeLatestSale(context),
     verdict,
     advice: adviseOn(loan, { verdict, protection, hasWarnings: warnings.length > 0 }, context),
+    remedies: describeRemedies(loan, verdict, protection, context),
     isOutdated: outdated !== null,
     ...describeFigures(loan, context),
     referenceHealth: describeReference(loan, context),
@@ -124,6 +128,7 @@ function describeEmptyPool(context: Context): EmptyPoolView {
 
   return {
     key: inPool.pool,
+    sale: describeLatestSale(context),
     sentence: `This address ${outdated === null ? "owes" : "owed"} nothing in the ${nameOf(inPool)}.`,
     protection: part?.view ?? null,
     topics: [

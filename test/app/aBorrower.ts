@@ -1,8 +1,10 @@
 import { computeOutlook } from "../../committee/page/borrower/outlook.ts";
 import type {
   BorrowerState,
+  Funds,
   LoanState,
   Offer,
+  PastEvent,
   ProtectionState,
 } from "../../committee/page/borrower/types.ts";
 import { aVote } from "./aState.ts";
@@ -139,3 +141,38 @@ export function anOffer(): Offer {
 
 export const noTerms = (): ProtectionState =>
   aProtection({ terms: null, outlook: null, offer: anOffer(), isProtected: false });
+
+/** The stuck loan an hour after a keeper's sale, with ether frozen. Its owner holds 5,000 USDC and 30 WETH. */
+export function aSoldBorrower(): BorrowerState {
+  const [ether, dollars] = aStuckLoan().assets;
+  const loan = aStuckLoan({
+    assets: [
+      { ...ether!, backingUsd: 16_600, stopped: "frozen" },
+      { ...dollars!, backingUsd: 0 },
+    ],
+  });
+  const obstacles = [{ reason: "AssetStopped", names: ["WETH"], isBlocking: true }] as const;
+  const answer = aBorrower([loan], aProtection({ obstacles, isProtected: false }));
+
+  const common = { aToken: "0x0e", debtToken: "0x0f", allowance: "0", supplyRoom: null } as const;
+  const funds: readonly Funds[] = [
+    { ...common, asset: WETH, decimals: 18, balance: String(30e18), owed: "0" },
+    { ...common, asset: "0x02", decimals: 6, balance: String(5_000e6), owed: String(10_000e6) },
+  ];
+
+  const sale: PastEvent = {
+    kind: "repayment",
+    time: answer.time - 3_700,
+    block: 7,
+    transaction: `0x${"7a".repeat(32)}`,
+    repaid: { name: "USDC", amount: 12_860 },
+    taken: { name: "WETH", amount: 6.9 },
+    feeBps: 2_20,
+    feeUsd: 283,
+    healthBefore: 1.079,
+    healthAfter: 1.21,
+  };
+  const history = { since: BEGUN, events: [sale], repayments: 1, liquidations: 0, feesUsd: 283 };
+
+  return { ...answer, pools: [{ ...answer.pools[0]!, funds, history }] };
+}

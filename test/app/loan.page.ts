@@ -53,7 +53,7 @@ const STATES = [
       "It is in danger",
       "Health at the reference price 0.91",
       "Only you can act",
-      "End the protection",
+      "Its terms do not protect",
     ],
   },
   {
@@ -97,7 +97,11 @@ describe("Is my loan safe?", () => {
       await page.getByLabel("Borrower's address").fill(` ${BORROWER} `);
       await page.keyboard.press("Enter");
 
-      for (const text of ["It is in danger.", "12.4 % within one day", "WETH is frozen now. You can repay"])
+      for (const text of [
+        "It is in danger.",
+        "about 10 % within one day",
+        "WETH is frozen now. You can repay",
+      ])
         await says(page, text);
       expect(page.url()).to.match(new RegExp(`#/loan/${BORROWER}$`));
       expect(await textOf(page)).to.not.contain("If an asset is paused");

@@ -81,7 +81,7 @@ describe("The verdict on a loan", () => {
     expect(view.protection.isProtected).to.equal(false);
     expect(view.protection.actions?.offer).to.equal(null);
     expect(view.advice).to.contain(
-      "Only you can act: repay USD 1,701 for a health of 1.10, or add other collateral.",
+      "Only you can act: repay USD 1,701 for a health of 1.10, or add collateral.",
     );
     expect(viewOf(aSafeLoan()).referenceHealth).to.equal(null);
   });

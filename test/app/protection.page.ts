@@ -123,12 +123,18 @@ describe("Protecting a loan, on the real Aave with one node and no quorum", func
       expect((await repayments())[0]!.args.keeper.toLowerCase()).to.equal(state().executor);
       await says(page, "Health 1.31");
       await says(page, /USDC Debt USD 6,\d{3}/);
+      await says(page, /A keeper sold [\d.]+.WETH and repaid/);
 
       await click(page, "End the protection");
       await says(page, "This loan is not protected.");
       await kept.moveEther(115);
       await keeperHasLooked();
       expect([await hasTerms(owner), (await repayments()).length]).to.deep.equal([false, 1]);
+
+      await click(page, "Repay");
+      await page.getByRole("button", { name: /^Repay [\d.,]+\sUSDC$/ }).click();
+      await says(page, "You repaid");
+      await says(page, "Health 1.10");
     });
   });
 

@@ -9,6 +9,7 @@ import type { BorrowerStore } from "../../pool/store.ts";
 import type { LoanKeeper } from "../../jobs/deleverager/service.ts";
 import { findAlarm } from "./alarm.ts";
 import type { Suspicions } from "./alarm.ts";
+import { readFunds } from "./funds.ts";
 import { createLoanHistoryReader } from "./history.ts";
 import { openJournal } from "./journal.ts";
 import { positionOf } from "./position.ts";
@@ -100,12 +101,19 @@ export function createPoolReader<Moment extends AtBlock>(
     if (protocol !== "aave" || found === null) return answer;
 
     const question = deleverager && { deleverager, pool, user, ...moment };
-    const [protection, history] = await Promise.all([
+    const assets = found[0]?.state.assets;
+    const [protection, history, funds] = await Promise.all([
       question && readProtection(question, found[0], { journal, keeper, unread }).catch(unread),
       readHistory(user, moment).catch(unread),
+      assets && Promise.all(assets.map(({ asset }) => readFunds(pool, user, asset, moment.at))).catch(unread),
     ]);
 
-    return { ...answer, ...(protection !== undefined && { protection }), history };
+    return {
+      ...answer,
+      ...(protection !== undefined && { protection }),
+      history,
+      ...(funds !== undefined && { funds }),
+    };
   };
 }
 

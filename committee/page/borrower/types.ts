@@ -27,6 +27,22 @@ export interface PoolOfBorrower extends Pick<PoolConfig, "pool" | "protocol"> {
   readonly protection?: ProtectionState | null;
   /** Absent where the pool is not Aave's, and in older recordings; null where it could not be read. */
   readonly history?: History | null;
+  /** For each asset of the loan. Absent without a loan in an Aave pool, and in older recordings; null where it could not be read. */
+  readonly funds?: readonly Funds[] | null;
+}
+
+/** What the borrower could repay or add of one asset. Amounts are in its smallest units. */
+export interface Funds {
+  readonly asset: Hex;
+  readonly aToken: Hex;
+  readonly debtToken: Hex;
+  readonly decimals: number;
+  /** In the borrower's wallet, and what the pool may take of it. */
+  readonly balance: string;
+  readonly allowance: string;
+  readonly owed: string;
+  /** What the supply cap still lets in, less a margin for interest; null without a cap. */
+  readonly supplyRoom: string | null;
 }
 
 export interface LoanState {

@@ -1,0 +1,34 @@
+import type { PastEvent } from "../../committee/page/borrower/types.ts";
+import { count, feeInWords, healthInWords, span, usd } from "../format.ts";
+import { describeAmount } from "./topics.ts";
+import type { Context, SaleView } from "./types.ts";
+
+/** The last time that a keeper or a liquidator took collateral; null where none is known. */
+export function describeLatestSale({ inPool: { history }, now, state, isRun }: Context): SaleView | null {
+  const latest = history?.events[0];
+  if (history == null || latest === undefined) return null;
+
+  const isLiquidation = latest.kind === "liquidation";
+  const sales = history.repayments - Number(!isLiquidation);
+  const liquidations = history.liquidations - Number(isLiquidation);
+  const earlier = [sales > 0 && count(sales, "sale"), liquidations > 0 && count(liquidations, "liquidation")]
+    .filter(Boolean)
+    .join(" and ");
+
+  return {
+    isLiquidation,
+    sentence: `${isLiquidation ? "A liquidator took" : "A keeper sold"} ${describeAmount(latest.taken)} and repaid ${describeAmount(latest.repaid)}.`,
+    detail: describeCost(latest),
+    when: `${span(Math.max(0, now - latest.time))} ago${earlier === "" ? "" : `, after ${earlier}`}`,
+    evidence: isRun ? null : { chainId: state.chainId, txHash: latest.transaction },
+  };
+}
+
+function describeCost({ feeBps, feeUsd, healthBefore, healthAfter }: PastEvent): string {
+  if (feeBps === null || healthBefore === null || healthAfter === null)
+    return "The health was below 1. What was taken includes the liquidator's bonus.";
+
+  const fee = feeUsd === null ? feeInWords(feeBps) : `${usd(feeUsd)} (${feeInWords(feeBps)})`;
+
+  return `Fee ${fee}. Health from ${healthInWords(healthBefore)} to ${healthInWords(healthAfter)}.`;
+}
