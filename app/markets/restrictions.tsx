@@ -62,7 +62,7 @@ function Item({ chainId, now, ...restriction }: Restriction & Pick<Props, "chain
       <p>
         {cause === null
           ? "This node's timeline does not say when or why it began."
-          : `Since ${utc(cause.time)} (${span(Math.max(0, now - cause.time))}). ${withNames(cause.reason, {})}`}{" "}
+          : `Since ${utc(cause.time)} (${span(Math.max(0, now - cause.time))}). At that time: ${withNames(cause.reason, {})}`}{" "}
         {withNames(ending.sentence, {})}{" "}
         {ending.vote && <a href={`#/vote/${ending.vote.marketId}`}>Open that vote</a>}
       </p>

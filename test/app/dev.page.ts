@@ -131,7 +131,7 @@ describe("A visitor of breakwater dev", function () {
     expect(await drain.textContent()).to.contain("Defeated: 20,000 votes short");
 
     await open("Markets");
-    await see(/Took 75\.0\s% as the normal loan limit/);
+    await see(/Set the loan limit \(LTV\) of WBTC to 75\.0\s%/);
     expect(await findRow("WBTC").innerText()).not.to.match(/normally\s73/);
     expect((await readRow("WBTC")).ltv, "the steward keeps the raise").to.equal(75);
     const calm = await readRow("WETH");
@@ -146,6 +146,7 @@ describe("A visitor of breakwater dev", function () {
     expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
 
     await open("My loan");
+    await see(/A keeper sold [\d.]+\sWETH/);
     await page.locator("summary", { hasText: "History" }).click();
     await see(/A keeper repaid/);
     await see("no liquidation");
@@ -217,6 +218,7 @@ describe("A visitor of breakwater dev", function () {
     await page.getByRole("complementary").getByLabel("Asset").selectOption("WBTC");
     await press("Move the price");
     await see("3 hours have passed");
+    await page.getByText("The newest forecasts").click();
     const fall = page.getByRole("row", { name: /^WBTC fell/ });
     expect(await fall.count()).to.equal(0);
 
@@ -224,15 +226,8 @@ describe("A visitor of breakwater dev", function () {
     await see("The tab Record shows what came of the forecasts.");
     await fall.first().waitFor({ timeout: 5_000 });
 
-    const scores = await page
-      .getByRole("region", { name: "Brier scores" })
-      .locator("tbody tr")
-      .allInnerTexts();
-    expect(scores.map((row) => /^(\w+)[^]*\t0\.\d{4}\t/.exec(row)?.[1])).to.have.members([
-      "CNN",
-      "Transformer",
-      "Committee",
-    ]);
+    const scores = await page.locator(".comparisons li").allInnerTexts();
+    expect(scores.map((row) => /^\w+/.exec(row)?.[0])).to.have.members(["CNN", "Transformer"]);
     await see(/rest on \d+\soutcomes from \d+\sdays, with \d+\sfalls/);
     await expectUsable(page);
 

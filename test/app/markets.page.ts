@@ -48,7 +48,7 @@ describe("The tab Markets", () => {
     "twelve days into a freeze": [
       { timeline: { restrictions: [aRestriction(12 * DAY)] } },
       "needs attention",
-      "(12 days). The pool's price was",
+      "(12 days). At that time: The pool's price was",
       "Only a vote",
     ],
     "with a silent committee": [{ scoreAge: DAY }, "risk is unknown", "no score for 1 day"],

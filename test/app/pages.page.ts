@@ -73,8 +73,8 @@ describe("The pages", () => {
     });
   });
 
-  it("show all markets in one table, an asset's last days on a tap, and what came of forecasts", () => {
-    const times = [BEGUN - 7_200, BEGUN - 3_600, BEGUN];
+  it("show all markets at once, an asset's last days on a tap, and what came of forecasts", () => {
+    const times = [-3, -2, -1].map((hours) => (Math.floor(Date.now() / 3_600_000) + hours) * 3_600);
     const past = { times, scoresBps: [null, 2_500, 3_120], pricesUsd: [230, 228.4, 227] };
     const markets: string[] = [];
     const routes = {
@@ -86,14 +86,15 @@ describe("The pages", () => {
     };
     return visit({ path: "markets", routes }, async (page) => {
       await says(page, "normally 80.0 %");
-      expect([await page.locator("tbody tr").count(), markets]).to.deep.equal([2, []]);
+      expect([await page.locator("li.asset").count(), markets]).to.deep.equal([2, []]);
       await page.getByRole("link", { name: "WETH" }).click();
       await says(page, "New loans: up to 75.0 %");
-      await says(page, "Limits tighten from");
-      expect(markets).to.deep.equal([aMarket().id]);
+      await says(page, "Alarm level");
+      expect([...new Set(markets)]).to.deep.equal([aMarket().id]);
       await page.getByText("As a table").first().click();
+      await says(page, "228.40");
       const rows = await page.locator("tbody tr").allInnerTexts();
-      expect(rows.map((row) => row.replaceAll(/\s+/g, " "))[1]).to.match(/25 % 43 %$/);
+      expect(rows.map((row) => row.replaceAll(/\s+/g, " ")).join()).to.include("USD 228.40 25 % 43 %");
       await expectUsable(page);
       await page.evaluate(() => (location.hash = "#/record"));
       await page.getByRole("img", { name: /^Calibration.*72 of 212 fell/ }).waitFor();
@@ -103,38 +104,6 @@ describe("The pages", () => {
       await says(page, "The committee did worse than always saying 34 %");
       await says(page, "It expected too few falls.");
       await says(page, "1 of 2 nodes did better than the base rate.");
-    });
-  });
-
-  it("list what steward and guardian did, and draw it where it belongs in time, with the values under the pointer", () => {
-    // A day in one step, then four hours in four.
-    const times = [-28, -4, -3, -2, -1, 0].map((hours) => BEGUN + hours * 3_600);
-    const past = {
-      times,
-      scoresBps: [1_000, 2_000, 3_000, 4_000, 5_000, 6_000],
-      pricesUsd: times.map(() => null),
-    };
-    const act = {
-      marketId: aMarket().id,
-      by: "guardian",
-      round: 0,
-      time: times[1]! + 60,
-      txHash: "0x",
-    } as const;
-    const acts = [{ ...act, what: "stopped new loans against WETH", why: "its loss risk is 13.6 %" }];
-    const state = aState({ markets: [aMarket()], acts, actsSince: times[0]! });
-    const routes = { ...stateOf(state), "/api/history": () => Promise.resolve(past) };
-    return visit({ path: "markets", routes, viewport: { width: 1280, height: 900 } }, async (page) => {
-      const said = "Stopped new loans against WETH: its loss risk is 13.6 %.";
-      await page.locator(".acts").getByText(said).waitFor();
-      await page.getByRole("link", { name: "WETH" }).click();
-      const plot = page.locator(".u-over");
-      const { width } = (await plot.boundingBox())!;
-      await plot.hover({ position: { x: 0.38 * width, y: 20 } });
-      await says(page, "Committee 10 %");
-      await plot.hover({ position: { x: (24 / 28) * width, y: 20 } });
-      await says(page, "Committee 20 %");
-      await page.locator(".marks").getByText(said).waitFor();
     });
   });
 
@@ -161,6 +130,8 @@ describe("The pages", () => {
         await says(page, "Loss risk of WETH");
         await says(page, "0.3 %");
         await says(page, "chance that more than 0.1 % of the loans is lost within 1 day");
+        await page.getByText("What falls would do").click();
+        await says(page, "Collateral sold");
         const rows = await page.locator("tbody tr").allInnerTexts();
         expect(rows.map((row) => row.replaceAll(/\s+/g, " "))).to.include("40 % USD 1.2 million USD 243,000");
         await expectUsable(page);

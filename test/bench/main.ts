@@ -9,6 +9,7 @@ import { runCommand } from "../../scripts/command-line/run.ts";
 const PARTS = [
   "bill",
   "caps",
+  "dashboard",
   "draws",
   "endpoints",
   "fast-fall",

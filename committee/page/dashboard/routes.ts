@@ -15,7 +15,6 @@ import type { BorrowerStore, Priced } from "../../pool/reader.ts";
 import type { Route } from "../listener.ts";
 import type { Past } from "../outcomes.ts";
 import { refuse } from "../report.ts";
-import { summarizeLoans } from "./loans.ts";
 import { MinuteReading } from "./minute-reading.ts";
 import { PriceHistories, findDayAgoPrice } from "./prices.ts";
 import type { FeedSettings } from "./prices.ts";
@@ -128,6 +127,9 @@ function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | un
       });
 
     priced = book.assets;
+
+    // A node without a seat loads the simulation only if somebody opens Markets.
+    const { summarizeLoans } = await import("./loans.ts");
     return summarizeLoans(book, config, depthsUsd);
   });
 

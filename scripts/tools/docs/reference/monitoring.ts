@@ -34,19 +34,32 @@ const linkTypes = (file: string): string => `[Fields](../../committee/page/${fil
 
 const PUBLIC_ROUTES: Routes = {
   "/api/state": `The votes, the markets, the last round, the health checks and the hooks' recent actions, at the newest block. ${linkTypes("types.ts")}`,
-  "/api/history?market=ID": `A week of hourly scores and prices. ${linkTypes("types.ts")}`,
+  "/api/history?market=ID": `A week of hourly scores and prices, or with \`&days=N\` up to 30 days. ${linkTypes("types.ts")}`,
+  "/api/dashboard": `Each pool's supply, debt and caps, and what falls would liquidate or lose. ${linkTypes("dashboard/types.ts")}`,
+  "/api/prices?pool=ADDRESS&asset=ADDRESS":
+    "A month of `times` and `pricesUsd` for an asset without a score, once `/api/dashboard` has read it.",
+  "/api/timeline":
+    "Every action with its time, reason and transaction, and the restrictions in force. [Filters and limits](timeline.md).",
+  "/api/timeline.csv": "The same actions as a CSV file.",
   "/api/check?market=ID": `The newest report on a market or a proposal, with the inputs that the node read before it signed. ${linkTypes("check-types.ts")}`,
   "/api/grounds?market=ID&round=N": `The inputs of one of the node's last 1,000 rounds. For a proposal, the node keeps only the round that is on chain and the last three. ${linkTypes("check-types.ts")}`,
-  "/api/loan?address=ADDRESS": `The loans of an address, with their protection and their history. ${linkTypes("borrower/types.ts")}`,
+  "/api/loan?address=ADDRESS": `The loans of an address, with their protection, their history, and what its wallet could repay or add. ${linkTypes("borrower/types.ts")}`,
 };
+
+/** Every kind of node serves their routes. */
+const SHARED_ROUTE_FILES = ["committee/page/dashboard/routes.ts", "committee/page/timeline/routes.ts"];
 
 /** The paths that a server's source answers, as keys of a table or as cases of a switch. */
 const findPaths = (file: string): readonly string[] =>
-  [...readFileSync(file, "utf8").matchAll(/"(\/[a-z/]+)":/g)].map(([, path = ""]) => path);
+  [...readFileSync(file, "utf8").matchAll(/"(\/[a-z/.]+)":/g)].map(([, path = ""]) => path);
 
-function renderRouteTable(routes: Routes, server: string): string {
+function renderRouteTable(routes: Routes, ...servers: readonly string[]): string {
   const paths = Object.keys(routes).map((route) => route.replace(/\?.*/, ""));
-  requireDescribed(findPaths(server), paths, "scripts/tools/docs/reference/monitoring.ts");
+  requireDescribed(
+    [...new Set(servers.flatMap(findPaths))],
+    paths,
+    "scripts/tools/docs/reference/monitoring.ts",
+  );
 
   return pageTable(
     ["route", "answer"],
@@ -55,7 +68,9 @@ function renderRouteTable(routes: Routes, server: string): string {
 }
 
 export function renderRoutes(): string {
-  const seatless = findPaths("committee/page/seatless.ts").map((path) => `\`${path}\``);
+  const seatless = [...new Set(["committee/page/seatless.ts", ...SHARED_ROUTE_FILES].flatMap(findPaths))].map(
+    (path) => `\`${path}\``,
+  );
 
   return renderPage("HTTP routes", "scripts/tools/docs/reference/monitoring.ts", [
     "A node runs up to two HTTP servers. Both answer only `GET` and `HEAD` requests. Later releases may add fields to an answer, but never remove a field or change its meaning.",
@@ -64,8 +79,8 @@ export function renderRoutes(): string {
     renderRouteTable(STATUS_ROUTES, "committee/lib/http-server.ts"),
     "## Public routes",
     "These routes are served on the address in `page.listen`, together with [the web app](../page.md). They return JSON that any website may read. `ID` is a `marketId` from `/api/state`.",
-    renderRouteTable(PUBLIC_ROUTES, "committee/page/state.ts"),
-    `A node that is not a member of the committee serves only ${seatless.join(" and ")}, and its state has the field \`seatless\`.`,
-    'An error has the body `{ "error": "a sentence" }`. The status is 404 for an unknown path, and 503 while the node has no data yet.',
+    renderRouteTable(PUBLIC_ROUTES, "committee/page/state.ts", ...SHARED_ROUTE_FILES),
+    `A node that is not a member of the committee serves only ${new Intl.ListFormat("en-GB").format(seatless)}, and its state has the field \`seatless\`.`,
+    'An error has the body `{ "error": "a sentence" }`. The status is 400 for a bad filter of the timeline, 404 for an unknown path, and 503 while the node has no data yet.',
   ]);
 }
