@@ -1,5 +1,8 @@
+import { NO_FILE } from "../config/seatless.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
+import { openSqliteStore } from "../store/sqlite.ts";
+import type { Store } from "../store/sqlite.ts";
 import { createLoanRoute } from "./borrower/answers.ts";
 import type { LoanRouteDeps } from "./borrower/answers.ts";
 import { UNJUDGED } from "./borrower/loans.ts";
@@ -24,7 +27,9 @@ const HEAD_MS = 2_000;
 
 /** Serves Markets, "My loan", the votes and the tripwires' alerts; null where the configuration asks for no page. */
 export async function openSeatlessPage(
-  deps: SeatlessPageDeps & DashboardDeps & Pick<TimelineDeps, "config" | "store">,
+  deps: SeatlessPageDeps &
+    Omit<DashboardDeps, "store"> &
+    Pick<TimelineDeps, "config"> & { readonly store?: Store },
 ): Promise<StatusServer | null> {
   const { page } = deps.config;
   if (page === undefined) return null;
@@ -34,9 +39,11 @@ export async function openSeatlessPage(
   const { openDashboard } = await import("./dashboard/routes.ts");
   const { openTimeline } = await import("./timeline/routes.ts");
 
-  const dashboard = openDashboard(deps);
+  const store = deps.store ?? openSqliteStore(NO_FILE);
+  const dashboard = openDashboard({ ...deps, store });
   const timeline = openTimeline({
     ...deps,
+    store,
     listMarkets: () => [],
     readVotes: () => Promise.resolve(deps.watched?.()?.votes ?? []),
   });
@@ -53,6 +60,7 @@ export async function openSeatlessPage(
     routes,
     onClose: async () => {
       await Promise.all([dashboard.close(), timeline.close()]);
+      if (store !== deps.store) store.close();
     },
   });
 }

@@ -35,13 +35,13 @@ describe("The tab Markets", () => {
     "on a calm day": [{}, "The pool is calm", "Nothing is frozen"],
     "after a crash": [
       { market: { priceUsd: 1_700 }, timeline: { restrictions: [cut] } },
-      "in danger",
+      "is in danger",
       "WETH fell 15 %",
       "LTV cut: WETH",
     ],
     "with a stuck feed": [
       { state: aStuckFeed(), timeline: { restrictions: [aRestriction(60)] } },
-      "in danger",
+      "is in danger",
       "trades at USD 1,700",
       "Frozen: WETH",
     ],

@@ -57,7 +57,11 @@ describe("The pages", () => {
     };
     const risk = { ...HIDDEN.risk!, reason: "awaiting-score" as const, isFinal: false, riskBps: null };
     const vote = aVote("hidden", { state: "pending", opensAt: BEGUN + 9_000, tally, risk, score: null });
-    const state = aState({ votes: [vote], markets: [aMarket({ score: null, members: [] })] });
+    const state = aState({
+      votes: [vote],
+      markets: [aMarket({ score: null, members: [] })],
+      outcomes: { bins: [], days: 0 },
+    });
     const slowly = () => new Promise<object>((resolve) => setTimeout(resolve, 1_000, state));
     return visit({ routes: { "/api/state": slowly } }, async (page) => {
       await says(page, "Reading votes...");

@@ -2,6 +2,7 @@
 // to another.
 import { measureBill } from "./bill/measure.ts";
 import { measureCaps } from "./caps.ts";
+import { measureDashboard } from "./dashboard.ts";
 import { measureDraws } from "./draws.ts";
 import { measureEndpoints } from "./endpoints.ts";
 import { measureFastFall } from "./fast-fall/measure.ts";
@@ -35,6 +36,7 @@ interface Input {
 const partsFor = ({ markdown, book, data = "", rounds, beside, against, pairs }: Input) => ({
   bill: measureBill,
   caps: measureCaps,
+  dashboard: measureDashboard,
   draws: measureDraws,
   endpoints: () => measureEndpoints(beside),
   "fast-fall": () => measureFastFall(beside),

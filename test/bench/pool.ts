@@ -92,7 +92,7 @@ const some = (count: number): readonly number[] =>
 const peakMb = (): number => Math.round(process.resourceUsage().maxRSS / 1_024);
 
 /** CPU time of this process since the last lap, all threads, less what the endpoint in it took. */
-function stopwatch(served: { readonly ms: number; readonly calls: number }) {
+export function stopwatch(served: { readonly ms: number; readonly calls: number }) {
   let [usage, before] = [process.cpuUsage(), { ...served }];
   return () => {
     const { user, system } = process.cpuUsage(usage);

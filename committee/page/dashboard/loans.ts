@@ -39,9 +39,11 @@ export async function summarizeLoans(
   await setImmediate();
 
   const due = loans.filter((loan) => healthOf(loan) < 1);
-  const collaterals = [...usedBy(loans, ["collateral"])].map(
-    (place) => [pool.assets[place]?.name ?? "", describeCollateral(loans, place)] as const,
-  );
+  const collaterals: Record<string, CollateralFigures> = {};
+  for (const place of usedBy(loans, ["collateral"])) {
+    collaterals[pool.assets[place]?.name ?? ""] = describeCollateral(loans, place);
+    await setImmediate();
+  }
 
   return {
     count: pool.loans.length,
@@ -56,7 +58,7 @@ export async function summarizeLoans(
       liquidatedUsd: Math.round(liquidatedUsd),
       badDebtUsd: Math.round(badDebtUsd),
     })),
-    collaterals: Object.fromEntries(collaterals),
+    collaterals,
     flags: coverage.flags,
   };
 }

@@ -26,8 +26,7 @@ export interface DashboardDeps extends Pick<ChainDeps, "rpc" | "log"> {
     readonly chain: { readonly multicall: Hex };
     readonly feeds?: FeedSettings;
   };
-  /** Without it, each start searches for the borrowers anew. */
-  readonly store?: BorrowerStore;
+  readonly store: BorrowerStore;
   readonly clock: { now(): number };
 }
 
@@ -151,15 +150,13 @@ function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | un
  * The page keeps its own book, so that a visitor can neither delay a round nor change what the node signs. It begins with a
  * copy of the rounds' book if there is one, which saves a second search for borrowers.
  */
-function separateStore(store: BorrowerStore | undefined): BorrowerStore {
+function separateStore(store: BorrowerStore): BorrowerStore {
   const toKey = (pool: Hex): Hex => id(`page of ${pool}`) as Hex;
   /** Decided at the first entry, because the entries of a book belong together. */
   let isCopying: boolean | undefined;
 
   return {
     borrowersOf: (pool) => {
-      if (store === undefined) return null;
-
       const own = store.borrowersOf(toKey(pool));
       const original = own === null && isCopying !== false ? store.borrowersOf(pool) : null;
 
@@ -169,10 +166,10 @@ function separateStore(store: BorrowerStore | undefined): BorrowerStore {
       return own ?? original;
     },
     saveBorrowers: (pool, accounts, upTo) => {
-      store?.saveBorrowers(toKey(pool), accounts, upTo);
+      store.saveBorrowers(toKey(pool), accounts, upTo);
     },
     forgetAccounts: (pool) => {
-      store?.forgetAccounts(toKey(pool));
+      store.forgetAccounts(toKey(pool));
     },
   };
 }

@@ -11,7 +11,6 @@ import { UNJUDGED } from "../../../committee/page/borrower/loans.ts";
 import { openSeatlessPage } from "../../../committee/page/seatless.ts";
 import type { PageState } from "../../../committee/page/types.ts";
 import { openVisitorAccess } from "../../../committee/page/access.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { hardhatEndpoint, hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { deployKept } from "../jobs/deleverager/aKeeper.ts";
 import type { Kept } from "../jobs/deleverager/aKeeper.ts";
@@ -35,9 +34,7 @@ describe("The page of a node without a seat", function () {
         pools: [],
         deleverager: deleverager === undefined ? undefined : { address: lowerHex(deleverager) },
         page: { listen: "127.0.0.1:0" },
-        feeds: { staleAfterSeconds: 7_200, staleAfterSecondsOf: {} },
       },
-      store: openSqliteStore(":memory:"),
       rpc: hardhatRpc(kept.connection.provider),
       log: silentLogger,
       clock: { now: () => 0 },

@@ -46,6 +46,8 @@ describe("The requests of a member with visitors", function () {
     for (let tab = 0; tab < tabs; tab++) {
       expect((await ask("state")).block.number).to.equal(block);
       await ask(`history?market=${chain.marketIds[0]!}`);
+      await ask("dashboard");
+      await ask("timeline");
     }
     return requests;
   }
