@@ -6,15 +6,19 @@ import {Deleverager} from "../Deleverager.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {IAaveDebt} from "../interfaces/aave/IAaveDebt.sol";
 import {IAavePoolAddressesProvider} from "../interfaces/aave/IAavePoolAddressesProvider.sol";
+import {Dust} from "../libraries/deleverager/Dust.sol";
 import {Successor} from "./Successor.sol";
 
 /// @title SuccessorDeleverager
 /// @notice A deleverager that takes the policies and the disabled assets of a live one (U1, U2). It takes no borrower's
 /// terms, because only their owner may set them (D1). Borrowers can opt in from its creation on, but it repays nothing
-/// until it takes over. It then stops every asset that either contract has disabled. A stopped asset gets no price on
-/// record, as in a new deleverager. Any other asset gets the highest price that either contract has seen (D6).
+/// until it takes over. It then stops every asset that either contract has disabled. It keeps the highest price that either
+/// has seen. If an asset is stopped then, both records may come from a broken feed. So no amount of it counts as dust in a
+/// stop, until its price has agreed with the record while it was in use (D6).
 contract SuccessorDeleverager is Deleverager, Successor {
     bool private _hasTakenOver;
+    /// @dev The assets with a record that were stopped at the takeover, in the form of a user's configuration.
+    uint256 private _stoppedAtTakeover;
 
     constructor(
         IAavePoolAddressesProvider newProvider,
@@ -35,7 +39,8 @@ contract SuccessorDeleverager is Deleverager, Successor {
 
     function _quote(Request memory request) internal view override returns (Quote memory offer, uint256 toSwitchOff) {
         (offer, toSwitchOff) = super._quote(request);
-        if (_hasTakenOver || offer.reason == Reason.NoTerms) return (offer, toSwitchOff);
+        bool isAllowed = _hasTakenOver && !_holdsUnprovenAsset(request.borrower);
+        if (isAllowed || offer.reason == Reason.NoTerms) return (offer, toSwitchOff);
 
         offer.reason = Reason.AssetStopped;
         offer.repaid = 0;
@@ -53,13 +58,30 @@ contract SuccessorDeleverager is Deleverager, Successor {
         if (former.isDisabled(asset)) isDisabled[asset] = true;
         if (isDisabled[asset]) emit AssetDisabled(asset);
 
-        // Both records of a stopped asset may come from the broken feed for which it was stopped.
-        _prices.highest[asset] = _isStopped(asset) ? 0 : Math.max(_prices.highest[asset], _readFormerRecord(asset));
+        _prices.highest[asset] = Math.max(_prices.highest[asset], _readFormerRecord(asset));
         delete _prices.confirmedAt[asset];
         _notePrice(asset);
 
+        if (_isStopped(asset) && _prices.highest[asset] != 0) {
+            (, , , , , , , uint16 id) = pool.getReserveData(asset);
+            _stoppedAtTakeover |= (Dust.OWED | Dust.PLEDGED) << (2 * id);
+        }
+
         // Interaction:
         former.disable(asset);
+    }
+
+    function _holdsUnprovenAsset(address borrower) private view returns (bool) {
+        if (_stoppedAtTakeover == 0) return false;
+
+        uint256 holdings = _stoppedAtTakeover & pool.getUserConfiguration(borrower);
+        for (uint16 id = 0; holdings != 0; (holdings, id) = (holdings >> 2, id + 1)) {
+            if (holdings & (Dust.OWED | Dust.PLEDGED) == 0) continue;
+
+            address asset = pool.getReserveAddressById(id);
+            if (_prices.confirmedAt[asset] == 0 && _isStopped(asset)) return true;
+        }
+        return false;
     }
 
     /// @dev Release 0.5.0 keeps no record. If the call ran out of gas instead, too little would be left for `disable`.

@@ -125,6 +125,54 @@ describe("SuccessorDeleverager", () => {
     });
   }
 
+  async function takeOverInAnIncident(world: World): ReturnType<typeof createSuccessor> {
+    const next = await createSuccessor(world);
+    await world.deleverager.connect(world.brake).disable(world.tokens.LINK);
+    await next.takeOver();
+
+    return next;
+  }
+
+  /** The DAO enables LINK, a stranger has its price noted, and the brake disables it again. */
+  async function stopAgain(
+    next: Awaited<ReturnType<typeof createSuccessor>>,
+    { tokens, keeper, brake, terms }: World,
+  ): Promise<void> {
+    await next.setPolicy(tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+    await next.connect(keeper).protect({ ...terms, collaterals: [tokens.LINK] }, []);
+    await next.connect(brake).disable(tokens.LINK);
+  }
+
+  it("U2 D6 takes no broken price for its record in a second incident", async () => {
+    const world = await networkHelpers.loadFixture(aLoanWithLink);
+    const next = await takeOverInAnIncident(world);
+
+    await world.setPrice("LINK", 0.0001);
+    await stopAgain(next, world);
+
+    expect(await next.highestPriceOf(world.tokens.LINK)).to.equal(4n * 10n ** 8n);
+    await expect(next.connect(world.keeper).deleverage(world.request)).to.be.revertedWithCustomError(
+      next,
+      "NothingToRepay",
+    );
+  });
+
+  it("U2 D6 passes over dust of an asset that was stopped at the takeover only once its price has proven the record", async () => {
+    const world = await networkHelpers.loadFixture(aProtectedLoan);
+    const next = await takeOverInAnIncident(world);
+    const quoteSale = async (): Promise<bigint> =>
+      (await next.quote(world.borrower, world.tokens.WETH, world.tokens.USDC, MaxUint256)).taken;
+
+    await world.setPrice("WETH", 125);
+    expect(await quoteSale()).to.be.above(0n);
+
+    await world.supply(world.borrower, "LINK", 0.001);
+    expect(await quoteSale()).to.equal(0n);
+
+    await stopAgain(next, world);
+    expect(await quoteSale()).to.be.above(0n);
+  });
+
   it("U2 keeps an asset disabled that the brake has disabled on it before the takeover", async () => {
     const world = await networkHelpers.loadFixture(aProtectedLoan);
     const next = await createSuccessor(world);
