@@ -1,23 +1,17 @@
-import { RISK_NAMES, sentence } from "../../committee/lib/words.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { AssetMark } from "../asset-mark.tsx";
 import { currentScoreOf, levelOf } from "../at-risk.ts";
-import { chanceOf, exactly, percent, price, shortUsd, span } from "../format.ts";
+import { exactly, percent, price, shortUsd, span } from "../format.ts";
 import { findCautionBps, hasAlert, nameStop, rateAsset, rateMove, rateScore } from "./levels.ts";
 import type { Moment } from "./levels.ts";
 import type { AssetView, PoolView } from "./pools.ts";
+import { formatChance, nameRisk } from "./words.ts";
 
 export interface AssetProps {
   readonly pool: PoolView;
   readonly asset: AssetView;
   readonly moment: Moment;
 }
-
-export const nameRisk = (kind: MarketState["kind"]): string => sentence(RISK_NAMES[kind]).slice(0, -1);
-
-/** A loss risk counts 500 simulated days, so a score of 0 says only that the chance is small. */
-export const formatChance = (market: MarketState, scoreBps: number): string =>
-  market.kind === "pool" && scoreBps === 0 ? "<\u00a00.2\u00a0%" : chanceOf(market, scoreBps)[0];
 
 export function AssetCard(props: AssetProps) {
   const { pool, asset, moment } = props;

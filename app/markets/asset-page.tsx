@@ -11,7 +11,8 @@ import { rateAsset } from "./levels.ts";
 import type { PoolView } from "./pools.ts";
 import { Restrictions } from "./restrictions.tsx";
 import { Score } from "./score.tsx";
-import { OLD_READING_S, describeShare } from "./verdict.ts";
+import { OLD_READING_S } from "./verdict.ts";
+import { describeShare } from "./words.ts";
 
 const Back = () => <a href="#/markets">← All markets</a>;
 
@@ -59,7 +60,15 @@ export const PoolScoresPage = ({ pool, shown }: { readonly pool: PoolView; reado
     <Back />
     <h1>The pool's loss risk</h1>
     <Scores markets={pool.scores} shown={shown} />
-    <History markets={pool.scores} ltv={null} priceUsd={null} place={undefined} shown={shown} newestId="" />
+    <History
+      markets={pool.scores}
+      ltv={null}
+      priceUsd={null}
+      hasOwnFeed={false}
+      place={undefined}
+      shown={shown}
+      newestId=""
+    />
   </>
 );
 

@@ -8,11 +8,11 @@ import type { Mark, Pane } from "../chart.tsx";
 import { askSoon, wordsOf } from "../feeds.ts";
 import type { Past, Shown } from "../feeds.ts";
 import { exactly, price, withNames } from "../format.ts";
-import { formatChance, nameRisk } from "./asset-card.tsx";
+import { formatChance, nameRisk } from "./words.ts";
 import { listLtvs } from "./ltvs.ts";
 import type { AssetView } from "./pools.ts";
 
-interface Props extends Pick<AssetView, "markets" | "ltv" | "priceUsd"> {
+interface Props extends Pick<AssetView, "markets" | "ltv" | "priceUsd" | "hasOwnFeed"> {
   /** Undefined for a whole pool, and in a recording. */
   readonly place: Readonly<Record<"pool" | "asset", Hex>> | undefined;
   readonly shown: Shown;
@@ -32,21 +32,20 @@ const DAY = 24 * HOUR;
 const PERIODS = { Day: DAY, Week: 7 * DAY, Month: 30 * DAY };
 const MOST_ENTRIES = 2_000;
 
-async function readMonth({ markets, place, shown }: Props, signal: AbortSignal): Promise<Month> {
+async function readMonth({ markets, hasOwnFeed, place, shown }: Props, signal: AbortSignal): Promise<Month> {
   const query = new URLSearchParams(place).toString();
   const from = Math.floor(shown.now) - PERIODS.Month;
-  const hasPrices = markets[0]?.kind === "price";
 
   const [pasts, prices, timeline] = await Promise.all([
     Promise.all(markets.map(({ id }) => shown.readPast(id, signal))),
-    place && !hasPrices ? askSoon<Past>(`/api/prices?${query}`, signal).catch(() => undefined) : undefined,
+    place && !hasOwnFeed ? askSoon<Past>(`/api/prices?${query}`, signal).catch(() => undefined) : undefined,
     place &&
       askSoon<TimelineState>(`/api/timeline?${query}&from=${from}&limit=${MOST_ENTRIES}`, signal).catch(
         () => undefined,
       ),
   ]);
 
-  return { pasts, prices: hasPrices ? pasts[0] : prices, timeline };
+  return { pasts, prices: hasOwnFeed ? pasts[0] : prices, timeline };
 }
 
 /** A committee that has just begun would leave a week nearly empty. */
@@ -73,7 +72,7 @@ export function History(props: Props) {
     return () => {
       stop.abort();
     };
-  }, [markets[0]?.score?.observedAt, newestId, Math.floor(shown.now / 60)]);
+  }, [markets[0]?.score?.observedAt, newestId, props.hasOwnFeed, Math.floor(shown.now / 60)]);
 
   return (
     <section class="panel">

@@ -32,10 +32,18 @@ export function rateScore(market: MarketState, moment: Moment): Level {
 /** A fall of so much within a day is a crash, and half of it calls for caution. */
 const CRASH_BPS = { stablecoin: 2_00, other: 10_00 };
 
-export function rateMove({ name, changeBps }: AssetView): Level {
+/** A principal token of a stablecoin trades below a dollar until it matures. */
+export const isStablecoin = ({ name }: AssetView): boolean =>
+  /^(?!PT[-_ ]).*(?:USD|DAI|GHO|FRAX)/i.test(name);
+
+export const hasLostPeg = (asset: AssetView): boolean =>
+  isStablecoin(asset) && (asset.priceUsd ?? 1) <= 1 - CRASH_BPS.stablecoin / 100_00;
+
+export function rateMove(asset: AssetView): Level {
+  const { changeBps } = asset;
   if (changeBps === null) return "unknown";
 
-  const crashBps = /USD|DAI|GHO|FRAX/i.test(name) ? CRASH_BPS.stablecoin : CRASH_BPS.other;
+  const crashBps = isStablecoin(asset) ? CRASH_BPS.stablecoin : CRASH_BPS.other;
   if (-changeBps >= crashBps) return "danger";
 
   return -changeBps >= crashBps / 2 ? "caution" : "calm";
@@ -44,6 +52,7 @@ export function rateMove({ name, changeBps }: AssetView): Level {
 /** Lower limits are everyday work. Anything else stops something that users could do. */
 export const isStop = ({ kind }: Restriction): boolean => kind !== "lowered-ltv" && kind !== "lowered-cap";
 
+/** The gravest first. */
 export const STOP_NAMES: Readonly<Record<Restriction["kind"], string>> = {
   paused: "Paused",
   frozen: "Frozen",
@@ -56,7 +65,9 @@ export const STOP_NAMES: Readonly<Record<Restriction["kind"], string>> = {
 
 /** The gravest thing that is stopped of an asset. */
 export function nameStop({ restrictions, markets }: AssetView): string | undefined {
-  const stop = restrictions.find(isStop);
+  const stop = Object.keys(STOP_NAMES)
+    .flatMap((kind) => restrictions.filter((one) => one.kind === kind))
+    .find(isStop);
 
   return stop === undefined ? markets.map(stopOf).find((name) => name !== null) : STOP_NAMES[stop.kind];
 }
@@ -72,7 +83,7 @@ export const hasAlert = (pool: PoolView, { address, name }: AssetView, moment: M
   );
 
 export function rateAsset(pool: PoolView, asset: AssetView, moment: Moment): Level {
-  if (hasAlert(pool, asset, moment)) return "danger";
+  if (hasAlert(pool, asset, moment) || hasLostPeg(asset)) return "danger";
 
   const levels = [rateMove(asset), ...asset.markets.map((market) => rateScore(market, moment))];
   if (nameStop(asset) !== undefined) levels.push("caution");

@@ -13,6 +13,7 @@ import { isAddress, withNames } from "../format.ts";
 
 export interface Sources {
   readonly markets: readonly MarketState[];
+  readonly now: number;
   /** Null while they are unread, and in a recording. */
   readonly dashboard: DashboardState | null;
   readonly timeline: TimelineState | null;
@@ -26,8 +27,10 @@ export interface PoolView {
   readonly assets: readonly AssetView[];
   /** The scores of the pool as a whole. */
   readonly scores: readonly MarketState[];
-  /** Null if they are unknown. */
+  /** The newest first, without the settled ones. Null if they are unknown. */
   readonly restrictions: readonly Restriction[] | null;
+  /** What the DAO or an admin closed more than a month ago. */
+  readonly settled: readonly Restriction[];
   readonly lastAction: TimelineEntry | undefined;
 }
 
@@ -45,6 +48,8 @@ export interface AssetView {
   readonly priceUsd: number | null;
   /** Within a day. */
   readonly changeBps: number | null;
+  /** Whether the first market's feed gives the price that the pool uses. */
+  readonly hasOwnFeed: boolean;
   readonly ltv: MarketState["ltv"];
   readonly restrictions: readonly Restriction[];
 }
@@ -63,12 +68,17 @@ export function listPools(sources: Sources): PoolView[] {
 
   return [...addresses].map((address) => {
     const own = markets.filter(({ target }) => target === address);
+    const all = timeline?.restrictions
+      ?.filter((one) => one.pool === address)
+      .sort((a, b) => (b.cause?.time ?? 0) - (a.cause?.time ?? 0));
     const pool = {
       address,
       overview: dashboard?.pools.find((one) => one.pool === address),
       scores: own.filter(isOfWholePool),
-      restrictions: timeline?.restrictions?.filter((one) => one.pool === address) ?? null,
-      lastAction: timeline?.entries.find((one) => one.pool === address),
+      restrictions: all?.filter((one) => !isSettled(one, sources)) ?? null,
+      settled: all?.filter((one) => isSettled(one, sources)) ?? [],
+      lastAction:
+        timeline?.completeSince == null ? undefined : timeline.entries.find((one) => one.pool === address),
     };
 
     return {
@@ -110,26 +120,47 @@ function listAssets(
       loans: address && pool.overview?.loans.last?.collaterals[address],
       ...findPrice(first, trend, reserve),
       ltv: markets.find(({ ltv }) => ltv !== null)?.ltv ?? poolLtv,
-      restrictions:
-        pool.restrictions?.filter(({ asset }) => asset === address || asset === pool.address) ?? [],
+      restrictions: [...(pool.restrictions ?? []), ...pool.settled].filter(
+        ({ asset }) => asset === address || asset === pool.address,
+      ),
     };
   });
 }
+
+/** A market's feed that is further from the pool's price stands in for another asset, as ether's does for staked ether. */
+const FEED_TOLERANCE = 0.02;
 
 function findPrice(
   market: MarketState | undefined,
   trend: Trend | undefined,
   reserve: ReserveState | undefined,
-): Pick<AssetView, "priceUsd" | "changeBps"> {
-  if (market?.kind !== "price")
-    return { priceUsd: reserve?.priceUsd ?? null, changeBps: reserve?.changeBps ?? null };
+): Pick<AssetView, "priceUsd" | "changeBps" | "hasOwnFeed"> {
+  const ofPool = {
+    priceUsd: reserve?.priceUsd ?? null,
+    changeBps: reserve?.changeBps ?? null,
+    hasOwnFeed: false,
+  };
+  if (market?.kind !== "price" || market.priceUsd === null) return ofPool;
 
   const { priceUsd } = market;
-  const dayAgoUsd = trend?.dayAgoUsd ?? null;
+  if (reserve !== undefined && Math.abs((reserve.priceUsd ?? 0) / priceUsd - 1) > FEED_TOLERANCE)
+    return ofPool;
 
-  return {
-    priceUsd,
-    changeBps:
-      priceUsd === null || dayAgoUsd === null ? null : Math.round(100_00 * (priceUsd / dayAgoUsd - 1)),
-  };
+  const dayAgoUsd = trend?.dayAgoUsd ?? null;
+  const changeBps =
+    dayAgoUsd === null
+      ? null
+      : Math.min(Math.round(100_00 * (priceUsd / dayAgoUsd - 1)), ofPool.changeBps ?? Infinity);
+
+  return { priceUsd, changeBps, hasOwnFeed: true };
+}
+
+const MONTH_S = 30 * 86_400;
+
+/** Real pools keep retired assets closed for years. A pause, and whatever Breakwater did, stay news until they end. */
+function isSettled({ kind, cause }: Restriction, { timeline, now }: Sources): boolean {
+  const isByBreakwater = cause !== null && cause.by !== "dao" && cause.by !== "admin";
+  if (kind === "paused" || isByBreakwater) return false;
+
+  return now - (cause?.time ?? timeline?.completeSince ?? now) > MONTH_S;
 }

@@ -7,20 +7,40 @@ import { isStop } from "./levels.ts";
 interface Props {
   /** Null if they are unknown. */
   readonly restrictions: readonly Restriction[] | null;
+  readonly settled?: readonly Restriction[];
+  /** Only the steward knows the normal values. */
+  readonly lacksSteward?: boolean;
   readonly lastAction?: TimelineEntry | undefined;
   readonly chainId: number;
   readonly now: number;
 }
 
 /** Every restriction in force, with when and why it began, and what ends it. */
-export const Restrictions = ({ restrictions, lastAction, ...shared }: Props) => (
+export const Restrictions = ({
+  restrictions,
+  settled = [],
+  lacksSteward = false,
+  lastAction,
+  ...shared
+}: Props) => (
   <section class="panel in-force">
     <h2>Restrictions in force</h2>
     {restrictions === null && <p class="doubt">This node has not been able to read them.</p>}
     {restrictions?.length === 0 && (
-      <p>Nothing is frozen or stopped, and Breakwater holds no limit below its normal value.</p>
+      <p>
+        Nothing {settled.length > 0 && "new "}is frozen or stopped
+        {lacksSteward ? "." : ", and no limit on loans is lowered."}
+      </p>
     )}
     <List restrictions={restrictions ?? []} {...shared} />
+    {settled.length > 0 && (
+      <Fold title={`${count(settled.length, "restriction")} older than a month`}>
+        {() => <List restrictions={settled} {...shared} />}
+      </Fold>
+    )}
+    {lacksSteward && (
+      <p class="small soft">This node cannot tell whether LTVs or caps are below their normal values.</p>
+    )}
     {lastAction !== undefined && (
       <p class="small soft">
         Latest action, {span(Math.max(0, shared.now - lastAction.time))} ago:{" "}
@@ -34,7 +54,8 @@ const MOST_OPEN = 3;
 
 /** Every stop stands open. On an ordinary day many limits are a little lower, so those fold away beyond the first few. */
 function List({ restrictions, ...shared }: Props & { readonly restrictions: readonly Restriction[] }) {
-  const folded = restrictions.slice(MOST_OPEN).filter((restriction) => !isStop(restriction));
+  const sorted = restrictions.toSorted((a, b) => Number(isStop(b)) - Number(isStop(a)));
+  const folded = sorted.slice(MOST_OPEN).filter((restriction) => !isStop(restriction));
   const list = (some: readonly Restriction[]) => (
     <ul>
       {some.map((restriction) => (
@@ -45,7 +66,7 @@ function List({ restrictions, ...shared }: Props & { readonly restrictions: read
 
   return (
     <>
-      {list(restrictions.filter((restriction) => !folded.includes(restriction)))}
+      {list(sorted.filter((restriction) => !folded.includes(restriction)))}
       {folded.length > 0 && (
         <Fold title={count(folded.length, "more lowered limit")}>{() => list(folded)}</Fold>
       )}

@@ -4,7 +4,7 @@ import { Fold, Table } from "../chart.tsx";
 import { Check } from "../check.tsx";
 import type { Shown } from "../feeds.ts";
 import { chanceOf, exactly, percent, span, titleOf, usd, withNames } from "../format.ts";
-import { formatChance } from "./asset-card.tsx";
+import { formatChance } from "./words.ts";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,

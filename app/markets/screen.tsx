@@ -9,7 +9,7 @@ import { count, withNames } from "../format.ts";
 import { pastOf } from "../run.ts";
 import { Terms } from "../terms.tsx";
 import { Timeline } from "../timeline.tsx";
-import { AssetCard, nameRisk } from "./asset-card.tsx";
+import { AssetCard } from "./asset-card.tsx";
 import { AssetPage, PoolScoresPage } from "./asset-page.tsx";
 import { compareLevels, rateAsset } from "./levels.ts";
 import { KINDS, listPools } from "./pools.ts";
@@ -17,8 +17,9 @@ import type { PoolView, Sources } from "./pools.ts";
 import { Restrictions } from "./restrictions.tsx";
 import { StoppedLoans } from "./score.tsx";
 import { Stake } from "./stake.tsx";
-import { judgePool, summarizeRestrictions } from "./verdict.ts";
+import { judgePool } from "./verdict.ts";
 import type { Situation, Verdict } from "./verdict.ts";
+import { nameRisk, summarizeRestrictions } from "./words.ts";
 
 type Props = Shown & { readonly id: string };
 
@@ -67,10 +68,10 @@ function Screen({
   timeline,
   isLoading,
   ...shown
-}: Props & Omit<Sources, "markets"> & { readonly isLoading: boolean }) {
+}: Props & Omit<Sources, "markets" | "now"> & { readonly isLoading: boolean }) {
   const { state, now, player } = shown;
   const situation = { ...state, now, isOutdated: isOutdated(shown), isRecording: player !== null };
-  const pools = listPools({ markets: state.markets, dashboard, timeline });
+  const pools = listPools({ markets: state.markets, dashboard, timeline, now });
   const newestId = timeline?.entries[0]?.id ?? "";
 
   const isNamed = (market: MarketState): boolean => encodeURIComponent(market.id) === id;
@@ -145,7 +146,14 @@ function Pool({ pool, verdict, situation, chainId, isNamed }: PoolProps) {
       {!situation.isRecording && (
         <div class="pair">
           {overview && <Stake pool={pool} overview={overview} moment={situation} />}
-          <Restrictions {...pool} chainId={chainId} now={situation.now} />
+          <Restrictions
+            {...pool}
+            lacksSteward={pool.assets.every(({ markets }) =>
+              markets.every(({ tightensFromBps }) => tightensFromBps === null),
+            )}
+            chainId={chainId}
+            now={situation.now}
+          />
         </div>
       )}
       <StoppedLoans markets={pool.assets.flatMap(({ markets }) => markets)} />

@@ -2,11 +2,10 @@ import type { LoanFigures, PoolOverview } from "../../committee/page/dashboard/t
 import { Fold } from "../chart.tsx";
 import { compact, count, percent, shortUsd, usd, utc, withNames } from "../format.ts";
 import { currentScoreOf } from "../at-risk.ts";
-import { formatChance } from "./asset-card.tsx";
 import { listOpenAlerts } from "./levels.ts";
 import type { Moment } from "./levels.ts";
 import type { PoolView } from "./pools.ts";
-import { describeShare } from "./verdict.ts";
+import { describeShare, formatChance } from "./words.ts";
 
 interface Props {
   readonly pool: PoolView;
@@ -77,8 +76,17 @@ const ROWS = [
   ["Bad debt, USD", "badDebtUsd"],
 ] as const;
 
-/** Each bar is the amount's share of all debt. */
-const Falls = ({ falls, debtUsd }: LoanFigures) => (
+/** One amount, or a range if the number of buyers is unknown. The bar is the share of all debt. */
+const Amount = ({ cases, debtUsd }: { readonly cases: readonly number[]; readonly debtUsd: number }) => (
+  <td>
+    <b>{[...new Set(cases.toSorted((a, b) => a - b).map(compact))].join(" to ")}</b>
+    <span class="meter" aria-hidden="true">
+      <span style={{ width: `${Math.min(100, (100 * Math.max(...cases)) / debtUsd || 0)}%` }} />
+    </span>
+  </td>
+);
+
+const Falls = ({ falls, deepFalls = falls, debtUsd }: LoanFigures) => (
   <table class="falls">
     <thead>
       <tr>
@@ -94,13 +102,8 @@ const Falls = ({ falls, debtUsd }: LoanFigures) => (
       {ROWS.map(([name, key]) => (
         <tr key={key}>
           <th scope="row">{name}</th>
-          {falls.map((fall) => (
-            <td key={fall.fallBps}>
-              <b>{compact(fall[key])}</b>
-              <span class="meter" aria-hidden="true">
-                <span style={{ width: `${Math.min(100, (100 * fall[key]) / debtUsd || 0)}%` }} />
-              </span>
-            </td>
+          {falls.map((fall, i) => (
+            <Amount key={fall.fallBps} cases={[fall[key], (deepFalls[i] ?? fall)[key]]} debtUsd={debtUsd} />
           ))}
         </tr>
       ))}

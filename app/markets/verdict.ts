@@ -2,10 +2,11 @@
 import type { AlertState } from "../../committee/jobs/tripwires/types.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { currentScoreOf } from "../at-risk.ts";
-import { exactly, listNames, percent, price, span, usd } from "../format.ts";
+import { percent, price, span, usd, withNames } from "../format.ts";
 import {
-  STOP_NAMES,
   compareLevels,
+  hasLostPeg,
+  isStablecoin,
   isStop,
   listOpenAlerts,
   nameStop,
@@ -14,6 +15,7 @@ import {
 } from "./levels.ts";
 import type { Level, Moment } from "./levels.ts";
 import type { AssetView, PoolView } from "./pools.ts";
+import { describeShare, nameSome } from "./words.ts";
 
 export interface Verdict {
   readonly level: Level;
@@ -42,7 +44,8 @@ const NOTABLE_LOSS = 0.001;
 const NOTABLE_DEBT = 0.01;
 /** A pool is read once a minute. */
 export const OLD_READING_S = 600;
-const MOST_NAMED = 4;
+/** Of a reserve's supply. */
+const DRY_SHARE = 0.99;
 
 export function judgePool(pool: PoolView, situation: Situation): Verdict {
   const findings = [
@@ -54,6 +57,7 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
     ...findLosses(pool),
     ...findStops(pool, situation),
     ...findScores(pool, situation),
+    ...findStrains(pool),
     ...(situation.isRecording ? [] : findGaps(pool, situation)),
   ].sort(([a], [b]) => compareLevels(a, b));
 
@@ -66,16 +70,6 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
     title: TITLES[level],
     findings: level === "calm" ? [allClear] : findings.map(([, text]) => text),
   };
-}
-
-function nameSome(all: readonly { readonly name: string }[]): string {
-  const names = [...new Set(all.map(({ name }) => name))];
-
-  return listNames(
-    names.length > MOST_NAMED
-      ? [...names.slice(0, MOST_NAMED - 1), `${names.length - MOST_NAMED + 1} more`]
-      : names,
-  );
 }
 
 /** Whether so much debt rests on these assets together that they matter to the whole pool. If that is unknown, they do. */
@@ -170,14 +164,47 @@ function findLosses({ overview }: PoolView): Finding[] {
 
 function findStops({ assets, restrictions }: PoolView, { now }: Situation): Finding[] {
   const stops = restrictions?.filter(isStop) ?? [];
-  const stopped = stops.length > 0 ? stops : assets.filter((asset) => nameStop(asset) !== undefined);
-  if (stopped.length === 0) return [];
+  const first = stops.find(({ kind }) => kind === "paused") ?? stops[0];
 
-  const ages = new Set(stops.map(({ cause }) => cause && span(now - cause.time)));
-  const [age] = ages;
-  const since = ages.size === 1 && age != null ? ` That began ${age} ago.` : "";
+  if (first === undefined) {
+    const stopped = restrictions === null ? assets.filter((asset) => nameStop(asset) !== undefined) : [];
+    return stopped.length === 0 ? [] : [["caution", `Lending is restricted for ${nameSome(stopped)}.`]];
+  }
 
-  return [["caution", `Lending is restricted for ${nameSome(stopped)}.${since}`]];
+  const since = first.cause === null ? "" : ` That began ${span(now - first.cause.time)} ago.`;
+  return [["caution", `${withNames(first.title, {})}.${since}`]];
+}
+
+/** What lasts longer than the day on which it came. */
+function findStrains(pool: PoolView): Finding[] {
+  const { assets, overview } = pool;
+  const notableUsd = NOTABLE_DEBT * (overview?.totals.last?.borrowedUsd ?? 0);
+
+  const depegged = assets.filter((asset) => hasLostPeg(asset) && rateMove(asset) !== "danger");
+  const dry = assets.filter(
+    ({ reserve }) =>
+      (reserve?.borrowedUsd ?? 0) > Math.max(notableUsd, DRY_SHARE * (reserve?.suppliedUsd ?? Infinity)),
+  );
+  // The models find every stablecoin's prices unusual.
+  const flagged = assets.filter(
+    (asset) => !isStablecoin(asset) && asset.markets[0]?.score?.status === "degraded",
+  );
+
+  const findings: Finding[] = [];
+  if (isNotable(depegged, pool))
+    findings.push([
+      "danger",
+      `The dollar peg of ${nameSome(depegged)} is broken.${describeBacked(depegged)}`,
+    ]);
+  if (dry.length > 0)
+    findings.push([
+      "caution",
+      `Nearly all ${nameSome(dry)} is lent out, so lenders may be unable to withdraw.`,
+    ]);
+  if (isNotable(flagged, pool))
+    findings.push(["caution", `The forecasts for ${nameSome(flagged)} rest on missing or unusual prices.`]);
+
+  return findings;
 }
 
 function findScores(pool: PoolView, situation: Situation): Finding[] {
@@ -254,16 +281,9 @@ function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
     restrictions === null && "This node has not read which restrictions are in force.",
     tripwires?.uncheckedPools?.some((one) => one === address) === true &&
       "The pool's prices have not been checked yet.",
+    (tripwires?.problems.length ?? 0) > 0 && "The checks of the prices at every block are incomplete.",
+    figures != null && overview?.loans.hasFailed === true && "The latest reading of the loans has failed.",
   ];
 
   return gaps.filter((gap) => gap !== false).map((gap) => ["unknown", gap]);
 }
-
-/** Rounded down, so that a part is never called the whole. */
-export const describeShare = (share: number): string => exactly(Math.floor(share * 1e3) * 10);
-
-/** Names every restriction in a few words, such as "Frozen: LINK" and "LTV cut: WETH and wstETH". */
-export const summarizeRestrictions = ({ restrictions }: PoolView): string[] =>
-  [...Map.groupBy(restrictions ?? [], ({ kind }) => kind)].map(
-    ([kind, same]) => `${STOP_NAMES[kind]}: ${nameSome(same)}`,
-  );

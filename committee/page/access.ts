@@ -16,6 +16,8 @@ export interface VisitorAccess {
   readonly rpc: Rpc;
   /** For single loans, of which strangers can ask for any number. */
   readonly loanShare?: { readonly rpc: Rpc; readonly isUsedUp: () => boolean };
+  /** Opens a slow reader for long work, such as a search of the logs. It gives way to the jobs as the loans do. */
+  readonly openSlowRpc?: () => Rpc;
 }
 
 interface AccessDeps extends Pick<ChainDeps, "rpc" | "endpoints" | "clock" | "metrics" | "pollMs"> {
@@ -37,6 +39,8 @@ const LOAN_REQUESTS = 10;
 const LOAN_BURST = 60;
 /** What a protected loan takes. A reading waits for room for these, because it would be outdated if it were slowed down. */
 const READING_REQUESTS = 30;
+/** What each slow reader gets in the same time. */
+const SLOW_REQUESTS = 4;
 
 /**
  * Visitors see the block that the node follows, and each of their requests is sent once in that block. They have readers of
@@ -50,12 +54,13 @@ export function openVisitorAccess(deps: AccessDeps, node: Follower): VisitorAcce
   const readHead = createHeadReader(deps, node);
   const limit = createRateLimit(clock, Math.min(pollMs, 1_000) / LOAN_REQUESTS);
 
-  const connect = (waitForTurn?: (signal: AbortSignal) => Promise<void>): Rpc => {
+  const connect = (waitForTurn?: (signal: AbortSignal) => Promise<void>, isShared = true): Rpc => {
     const answers = new SharedAnswers(clock);
+    const share: SharedAnswers["share"] = (request, ask) => (isShared ? answers.share(request, ask) : ask());
     const endpoints = deps.endpoints.map((endpoint, index): Endpoint => ({
       ...endpoint,
       send: (method, params, signal) =>
-        answers.share(JSON.stringify([index, method, params]), async () => {
+        share(JSON.stringify([index, method, params]), async () => {
           await waitForTurn?.(signal);
           if (!deps.rpc.canSpare(endpoint, waitForTurn !== undefined))
             throw new ChainError("NO_ENDPOINT", "This node has no endpoint to spare for visitors just now.");
@@ -81,7 +86,12 @@ export function openVisitorAccess(deps: AccessDeps, node: Follower): VisitorAcce
     return Object.assign(rpc, { head });
   };
 
-  return { rpc: connect(), loanShare: { rpc: connect(limit.waitForTurn), isUsedUp: limit.isUsedUp } };
+  return {
+    rpc: connect(),
+    loanShare: { rpc: connect(limit.waitForTurn), isUsedUp: limit.isUsedUp },
+    openSlowRpc: () =>
+      connect(createRateLimit(clock, Math.min(pollMs, 1_000) / SLOW_REQUESTS).waitForTurn, false),
+  };
 }
 
 /** A head that no endpoint has confirmed lately must not pass for the newest one. */

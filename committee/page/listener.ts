@@ -19,9 +19,17 @@ export interface PageInput {
   readonly listen: string;
   readonly shows: Shows;
   readonly routes: Readonly<Record<string, Route>>;
-  /** Ends what the routes do in the background. */
-  readonly onClose?: () => Promise<void>;
+  readonly background?: readonly Background[];
 }
+
+/** What some routes do between visits. */
+export interface Background {
+  /** Stores what the endpoints may have forgotten by the next visit. It is called twice an hour. */
+  readonly keepUp: () => Promise<unknown>;
+  readonly close: () => Promise<void>;
+}
+
+const KEEP_UP_MS = 30 * 60_000;
 
 /** Nothing from other hosts, no inline code, no frames around it. */
 const policy = (scripts: string): string =>
@@ -60,7 +68,12 @@ const refusal = async (code: number, error: string): Promise<Answer> => [
 ];
 
 /** Serves the page and its public JSON. It answers anybody, and reads nothing but the path and the query. */
-export async function startPage({ listen, shows, routes, onClose }: PageInput): Promise<StatusServer> {
+export async function startPage({
+  listen,
+  shows,
+  routes,
+  background = [],
+}: PageInput): Promise<StatusServer> {
   const files = await bundlePage(shows);
   /** The newest of each path: packed once, however many ask for it at the same time. */
   const kept = new Map<string, Promise<Packed>>();
@@ -98,7 +111,18 @@ export async function startPage({ listen, shows, routes, onClose }: PageInput): 
       .catch(() => response.destroy());
   });
 
-  return { ...server, close: () => server.close().then(onClose) };
+  const timer = setInterval(
+    () => void Promise.allSettled(background.map((work) => work.keepUp())),
+    KEEP_UP_MS,
+  ).unref();
+
+  const close = async (): Promise<void> => {
+    clearInterval(timer);
+    await server.close();
+    await Promise.all(background.map((work) => work.close()));
+  };
+
+  return { ...server, close };
 }
 
 async function sendCsv(

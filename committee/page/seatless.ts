@@ -54,15 +54,7 @@ export async function openSeatlessPage(
     "/api/loan": createLoanRoute(deps, { read: () => Promise.resolve({}), createJudge: () => UNJUDGED }),
   };
 
-  return startPage({
-    listen: page.listen,
-    shows: "node",
-    routes,
-    onClose: async () => {
-      await Promise.all([dashboard.close(), timeline.close()]);
-      if (store !== deps.store) store.close();
-    },
-  });
+  return startPage({ listen: page.listen, shows: "node", routes, background: [dashboard, timeline] });
 }
 
 export function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {

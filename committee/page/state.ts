@@ -67,14 +67,7 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
     "/api/loan": createBorrowerReader(deps, readState),
     "/api/grounds": createGroundsReader(deps),
   };
-  return startPage({
-    listen: page.listen,
-    shows: "node",
-    routes,
-    onClose: async () => {
-      await Promise.all([dashboard.close(), timeline.close()]);
-    },
-  });
+  return startPage({ listen: page.listen, shows: "node", routes, background: [dashboard, timeline] });
 }
 
 const LONGEST_MS = 15_000;

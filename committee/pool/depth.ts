@@ -12,8 +12,11 @@ import { openUniswap } from "./uniswap.ts";
 import { openWindow } from "./window.ts";
 import type { KeptLogs } from "./window.ts";
 
-/** What sells within an hour where nobody says, if buyers are few: about what one large DEX pool bids within 2 %. */
-export const THIN_DEPTH_USD = 500_000;
+/**
+ * What sells within an hour where nobody says. In April 2026 one Uniswap pool bid the first for cbBTC within 2 %, and eleven
+ * exchanges together about the second for ether (order books in github.com/archon-research/stl).
+ */
+export const UNKNOWN_DEPTHS_USD = { thin: 500_000, deep: 50_000_000 } as const;
 
 interface Exchange {
   /** Ether stands among them as `ETHER`. */

@@ -1,5 +1,5 @@
 import { trueOf } from "../../committee/lib/words.ts";
-import { THIN_DEPTH_USD } from "../../committee/pool/depth.ts";
+import { UNKNOWN_DEPTHS_USD } from "../../committee/pool/depth.ts";
 import { healthOf } from "../../committee/pool/loan.ts";
 import type { Forecaster } from "../../committee/scoring/scores/kind.ts";
 import { judgePool, shocked } from "../../committee/scoring/scores/pool/judge.ts";
@@ -16,11 +16,8 @@ import type { Assessment, Case } from "./types.ts";
 import { verdictOf } from "./verdict.ts";
 import { listed, usd } from "./words.ts";
 
-/**
- * What sells within an hour where nobody says. In April 2026 one Uniswap pool bid the first for cbBTC within 2 %, and eleven
- * exchanges together about the second for ether (order books in github.com/archon-research/stl).
- */
-export const UNKNOWN_DEPTHS_USD = { thin: THIN_DEPTH_USD, deep: 50_000_000 } as const;
+export { UNKNOWN_DEPTHS_USD };
+
 /** What a node takes unless it is told. */
 export const GAS_USD = 10;
 const HEALTH_BANDS = [1, 1.05, 1.1, 1.25, 1.5, 2, null];

@@ -1,6 +1,6 @@
 import { toBeHex } from "ethers";
 import type { Hex } from "../../committee/lib/hex.ts";
-import type { DashboardState, LoanFigures } from "../../committee/page/dashboard/types.ts";
+import type { DashboardState, LoanFigures, ReserveState } from "../../committee/page/dashboard/types.ts";
 import type { Restriction, TimelineEntry, TimelineState } from "../../committee/page/timeline/types.ts";
 import type { MarketState, PageState } from "../../committee/page/types.ts";
 import { aMarket, aState } from "./aState.ts";
@@ -19,6 +19,7 @@ export interface Answers {
 export interface Changes {
   /** Of WETH, which is the first market. */
   readonly market?: Partial<MarketState>;
+  readonly reserve?: Partial<ReserveState>;
   readonly scoreBps?: number;
   readonly scoreAge?: number;
   readonly loans?: Partial<LoanFigures & { time: number }> | null;
@@ -110,7 +111,13 @@ export function someAnswers(changes: Changes = {}): Answers {
     ltvBps: 80_00,
     caps: [{ kind: "supply", usedBps: 62_00 } as const],
   };
-  const reserves = markets.map(({ asset, name, priceUsd }) => ({ ...usage, asset: asset!, name, priceUsd }));
+  const reserves = markets.map(({ asset, name, priceUsd }, i) => ({
+    ...usage,
+    asset: asset!,
+    name,
+    priceUsd,
+    ...(i === 0 && changes.reserve),
+  }));
   const distances = [0, 10_00, null].map((upToBps, loans) => ({ upToBps, loans, debtUsd: loans * 1e6 }));
   const loans = {
     block: 1,

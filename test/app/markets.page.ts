@@ -107,7 +107,7 @@ describe("The tab Markets", () => {
     const state = { markets: [], seatless: { hasLoans: true, hasPools: true } };
 
     return visit({ path: "markets", routes: createRoutes({ state }) }, async (page) => {
-      for (const text of ["1.23M", "62 % used"]) await says(page, text);
+      for (const text of ["1.23M", "62 % used", "cannot tell whether LTVs"]) await says(page, text);
       expect(await textOf(page)).not.to.include("Fall risk");
 
       await page.getByRole("link", { name: "WETH" }).click();

@@ -8,7 +8,7 @@ import type { Changes } from "./aDashboard.ts";
 
 function judge(changes: Changes, isOutdated = false): Verdict {
   const { state, ...answers } = someAnswers(changes);
-  const [pool] = listPools({ ...answers, markets: state.markets });
+  const [pool] = listPools({ ...answers, markets: state.markets, now: state.block.time });
 
   return judgePool(pool!, { ...state, now: state.block.time, isOutdated, isRecording: false });
 }
@@ -29,6 +29,46 @@ describe("The verdict on a pool", () => {
       /WETH fell/,
     ],
     ["a stablecoin loses 3 %", { market: { name: "USDC", priceUsd: 1_940 } }, "danger", /USDC fell 3\s%/],
+    [
+      "a linked asset crashes, and its market's feed does not",
+      { reserve: { priceUsd: 1_600, changeBps: -33_00 } },
+      "danger",
+      /fell 33/,
+    ],
+    ["it falls to just that feed's price", { reserve: { changeBps: -17_00 } }, "danger", /fell 17/],
+    ["only that feed has a past", { reserve: { priceUsd: 2_400 } }, "unknown", /price change of WETH/],
+    ["a depeg lasts", { reserve: { name: "USDe", priceUsd: 0.85, changeBps: 0 } }, "danger", /peg of USDe/],
+    [
+      "a principal token has its usual discount",
+      { reserve: { name: "PT-USDe", priceUsd: 0.95, changeBps: 0 } },
+      "calm",
+      /normal/,
+    ],
+    ["a reserve is lent out", { reserve: { borrowedUsd: 5e6 } }, "caution", /unable to withdraw/],
+    [
+      "an asset was retired before the timeline",
+      { timeline: { restrictions: [aRestriction(0, { cause: null })] } },
+      "calm",
+      /normal/,
+    ],
+    [
+      "a freeze of unknown age may be new",
+      { timeline: { completeSince: null, restrictions: [aRestriction(0, { cause: null })] } },
+      "caution",
+      /frozen/,
+    ],
+    [
+      "the guardian's freeze is old",
+      { timeline: { restrictions: [aRestriction(90 * DAY)] } },
+      "caution",
+      /90\sdays/,
+    ],
+    [
+      "the tripwires fail",
+      { state: { tripwires: { block: 1, problems: ["It failed."], assets: [], alerts: [] } } },
+      "unknown",
+      /incomplete/,
+    ],
     ["a feed is stuck", { state: aStuckFeed() }, "danger", /trades at USD\s1,700/],
     ["bad debt is new", { loans: { badDebtUsd: 9_000 } }, "danger", /USD 9,000 of debt is not covered/],
     ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],

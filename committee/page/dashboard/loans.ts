@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import type { PoolConfig } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { usd } from "../../lib/words.ts";
-import { THIN_DEPTH_USD } from "../../pool/depth.ts";
+import { UNKNOWN_DEPTHS_USD } from "../../pool/depth.ts";
 import { badDebtOf, healthOf, usdIn, usedBy } from "../../pool/loan.ts";
 import type { Loan } from "../../pool/loan.ts";
 import type { PoolBook, Priced } from "../../pool/reader.ts";
@@ -27,15 +27,24 @@ export async function summarizeLoans(
   config: Assumptions,
   depthsUsd: readonly number[],
 ): Promise<LoanFigures> {
-  const pool = completePool(book, config, depthsUsd);
+  const held = usedBy(book.loans, ["collateral"]);
+  const guessed = book.assets.filter(
+    ({ asset }, place) => held.has(place) && !config.assets[asset]?.depthUsd,
+  );
+  const assumeDepth = (guessUsd: number): Pool =>
+    toFallingPool(
+      book,
+      config,
+      book.assets.map((one, place) => (guessed.includes(one) ? guessUsd : (depthsUsd[place] ?? 0))),
+    );
+
+  const pool = assumeDepth(UNKNOWN_DEPTHS_USD.thin);
   const coverage = coverageOf(
     pool,
     gapsOf(pool, () => false),
   );
   const loans = valuedLoansOf(pool);
 
-  await setImmediate();
-  const falls = fallsOf(pool, FALLS_BPS, []);
   await setImmediate();
 
   const due = loans.filter((loan) => healthOf(loan) < 1);
@@ -53,38 +62,37 @@ export async function summarizeLoans(
     dueUsd: sumUsd(due, (loan) => ownDebtOf(loan) - badDebtOf(loan) * (loan.share ?? 1)),
     badDebtUsd: Math.round(coverage.standingBadDebtUsd),
     oldBadDebtUsd: Math.round(coverage.oldBadDebtUsd),
-    falls: falls.map(({ fallBps, liquidatedUsd, badDebtUsd }) => ({
-      fallBps,
-      liquidatedUsd: Math.round(liquidatedUsd),
-      badDebtUsd: Math.round(badDebtUsd),
-    })),
+    falls: await simulateFalls(pool),
+    ...(guessed.length > 0 && { deepFalls: await simulateFalls(assumeDepth(UNKNOWN_DEPTHS_USD.deep)) }),
     collaterals,
-    flags: coverage.flags,
+    flags: guessed.length > 0 ? [...coverage.flags, describeGuess(guessed)] : coverage.flags,
   };
 }
 
-/**
- * A fall needs no price history, so an asset without a feed in node.json falls too. One without a depth sells as in the thin
- * case of `assess`.
- */
-function completePool(book: PoolBook, config: Assumptions, depthsUsd: readonly number[]): Pool {
-  const lacksDepth = ({ asset }: Priced): boolean => !config.assets[asset]?.depthUsd;
-  const depths = book.assets.map((one, place) =>
-    lacksDepth(one) ? THIN_DEPTH_USD : (depthsUsd[place] ?? 0),
-  );
+/** A fall needs no price history, so each asset stands for a series of its own, whatever node.json says. */
+function toFallingPool(book: PoolBook, { gasUsd }: Assumptions, depthsUsd: readonly number[]): Pool {
   const assets = book.assets.map(
     ({ asset }) => [asset, { feed: asset, depthUsd: 0, soldIn: [] as Hex[] }] as const,
   );
 
-  const held = usedBy(book.loans, ["collateral"]);
-  const names = book.assets
-    .filter((one, place) => lacksDepth(one) && held.has(place))
-    .map(({ asset, symbol }) => symbol ?? asset);
-  const assumption = `This node's settings do not say how much of ${names.join(", ")} can be sold, so the figures assume ${usd(THIN_DEPTH_USD)} of each in an hour.`;
-  const doubts = [...(book.doubts ?? []), ...(names.length > 0 ? [assumption] : [])];
+  return toPool(book, { gasUsd, assets: Object.fromEntries(assets) }, depthsUsd, () => 0);
+}
 
-  // Each asset stands for a price series of its own, because links do not matter when all fall together.
-  return toPool({ ...book, doubts }, { ...config, assets: Object.fromEntries(assets) }, depths, () => 0);
+async function simulateFalls(pool: Pool): Promise<LoanFigures["falls"]> {
+  await setImmediate();
+
+  return fallsOf(pool, FALLS_BPS, []).map(({ fallBps, liquidatedUsd, badDebtUsd }) => ({
+    fallBps,
+    liquidatedUsd: Math.round(liquidatedUsd),
+    badDebtUsd: Math.round(badDebtUsd),
+  }));
+}
+
+function describeGuess(assets: readonly Priced[]): string {
+  const names = assets.map(({ asset, symbol }) => symbol ?? asset).join(", ");
+  const { thin, deep } = UNKNOWN_DEPTHS_USD;
+
+  return `This node's settings do not say how much of ${names} can be sold, so the figures assume ${usd(thin)} to ${usd(deep)} of each in an hour.`;
 }
 
 function describeCollateral(all: readonly Loan[], place: number): CollateralFigures {

@@ -1,10 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Block } from "../../chain/chain-reader.ts";
+import { withSignals } from "../../lib/signals.ts";
 import type { Reading } from "./types.ts";
 
 const MINUTE_S = 60;
 /** An answer waits no longer for a reading, which then goes on in the background. */
 const PATIENCE_MS = 2_000;
+/** A long reading ends when nobody has asked for so long. The next one goes on from what it has stored. */
+const UNVISITED_MS = 120_000;
 
 /** Figures that cost too much for every block. They are read once a minute, however many visitors ask. */
 export class MinuteReading<Figures> {
@@ -16,6 +19,7 @@ export class MinuteReading<Figures> {
   #attempt: { readonly block: Block; readonly startedAtMs: number; readonly wait: Promise<void> } | null =
     null;
   #running: Promise<void> | null = null;
+  #unvisitedTimer: NodeJS.Timeout | undefined;
 
   constructor(
     clock: { now(): number },
@@ -28,6 +32,8 @@ export class MinuteReading<Figures> {
   }
 
   async ask(head: Block): Promise<Reading<Figures>> {
+    this.#unvisitedTimer?.refresh();
+
     if (this.#isDue(head)) {
       this.#running = this.#update(head).finally(() => (this.#running = null));
 
@@ -57,15 +63,26 @@ export class MinuteReading<Figures> {
   }
 
   async #update(block: Block): Promise<void> {
+    const unvisited = new AbortController();
+    this.#unvisitedTimer = setTimeout(() => {
+      unvisited.abort();
+    }, UNVISITED_MS).unref();
+
     try {
-      const figures = await this.#read(block, this.#stop.signal);
+      const figures = await withSignals([this.#stop.signal, unvisited.signal], (signal) =>
+        this.#read(block, signal),
+      );
       this.#known = {
         last: { ...figures, block: Number(block.number), time: Number(block.timestamp) },
         hasFailed: false,
       };
     } catch (error) {
+      if (this.#stop.signal.aborted || unvisited.signal.aborted) return;
+
       this.#known = { ...this.#known, hasFailed: true };
-      if (!this.#stop.signal.aborted) this.#onFailure(error);
+      this.#onFailure(error);
+    } finally {
+      clearTimeout(this.#unvisitedTimer);
     }
   }
 }

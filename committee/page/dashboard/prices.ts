@@ -19,7 +19,7 @@ interface PricedAsset {
   readonly priceUsd: number;
 }
 
-const MONTH_HOURS = 720;
+export const MONTH_HOURS = 720;
 const DAY_HOURS = 24;
 /** A feed that is further from the pool's price is a rate, or belongs to a linked asset. */
 const TOLERANCE = 0.02;
@@ -38,12 +38,12 @@ export class PriceHistories {
     return this.#prices.get(asset);
   }
 
-  /** Reads an asset's new prices, and gives its change within a day in bps. Null if its feed is stale or keeps no rounds. */
+  /** Reads an asset's new prices, and gives its change within a day in bps. Null if its feed is stale, and undefined if no feed fits. */
   async readChange(
     { asset, feeds, priceUsd }: PricedAsset,
     block: Block,
     at: PinnedReader,
-  ): Promise<number | null> {
+  ): Promise<number | null | undefined> {
     for (const feed of new Set(feeds)) {
       const history = await this.#read(feed, block, at);
       const newest = history?.rounds.at(-1);
@@ -59,7 +59,8 @@ export class PriceHistories {
       return dayAgoUsd === null ? null : Math.round(100_00 * (nowUsd / dayAgoUsd - 1));
     }
 
-    return null;
+    this.#prices.delete(asset);
+    return undefined;
   }
 
   async #read(feed: Hex, { timestamp: now }: Block, at: PinnedReader): Promise<FeedHistory | null> {

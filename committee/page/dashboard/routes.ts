@@ -1,6 +1,7 @@
 import { id } from "ethers";
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block } from "../../chain/chain-reader.ts";
+import type { Rpc } from "../../chain/rpc.ts";
 import type { Config, PoolConfig } from "../../config.ts";
 import { feedsSchema } from "../../config/sections.ts";
 import { messageOf } from "../../lib/errors.ts";
@@ -12,16 +13,18 @@ import { openPoolReading } from "../../pool/pools.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { listDisputed } from "../../pool/reader.ts";
 import type { BorrowerStore, Priced } from "../../pool/reader.ts";
-import type { Route } from "../listener.ts";
+import type { VisitorAccess } from "../access.ts";
+import type { Background, Route } from "../listener.ts";
 import type { Past } from "../outcomes.ts";
 import { refuse } from "../report.ts";
 import { MinuteReading } from "./minute-reading.ts";
 import { PriceHistories, findDayAgoPrice } from "./prices.ts";
 import type { FeedSettings } from "./prices.ts";
+import { PriceSamples } from "./samples.ts";
 import { readTotals } from "./totals.ts";
 import type { DashboardState, PoolOverview, Trend } from "./types.ts";
 
-export interface DashboardDeps extends Pick<ChainDeps, "rpc" | "log"> {
+export interface DashboardDeps extends Pick<ChainDeps, "log">, VisitorAccess {
   readonly config: Pick<Config, "pools"> & {
     readonly chain: { readonly multicall: Hex };
     readonly feeds?: FeedSettings;
@@ -36,12 +39,11 @@ interface Scores {
   readonly isScored: (pool: Hex, asset: Hex) => boolean;
 }
 
-export interface Dashboard {
+export interface Dashboard extends Background {
   readonly routes: {
     readonly "/api/dashboard": () => Promise<DashboardState>;
     readonly "/api/prices": Route;
   };
-  readonly close: () => Promise<void>;
 }
 
 const USUAL_FEEDS = feedsSchema.pick({ staleAfterSeconds: true, staleAfterSecondsOf: true }).parse({});
@@ -49,9 +51,11 @@ const HEAD_MS = 15_000;
 const TREND_HOURS = 72;
 const HOUR_S = 3_600;
 
-/** The figures of the tab Markets. They are read only while somebody asks. */
+/** The figures of the tab Markets. Loans are read only while somebody asks. */
 export function openDashboard(deps: DashboardDeps, scores?: Scores): Dashboard {
-  const pools = deps.config.pools.map((config) => followPool(config, deps, scores));
+  // A search for borrowers must not hold up the totals.
+  const readers = { loans: deps.openSlowRpc?.() ?? deps.rpc, totals: deps.openSlowRpc?.() ?? deps.rpc };
+  const pools = deps.config.pools.map((config) => followPool(config, deps, readers, scores));
 
   const readDashboard = async (): Promise<DashboardState> => {
     const head = await deps.rpc.head(AbortSignal.timeout(HEAD_MS));
@@ -65,13 +69,17 @@ export function openDashboard(deps: DashboardDeps, scores?: Scores): Dashboard {
 
   const readPrices: Route = (query) => {
     const found = pools.find(({ pool }) => pool === lowerHex(query.get("pool") ?? ""));
-    const prices = found?.prices.find(lowerHex(query.get("asset") ?? ""));
+    const prices = found?.findPrices(lowerHex(query.get("asset") ?? ""));
 
     return Promise.resolve(prices ?? refuse("This node has no price history of that asset."));
   };
 
   return {
     routes: { "/api/dashboard": readDashboard, "/api/prices": readPrices },
+    keepUp: () =>
+      Promise.all(
+        pools.map(async ({ totals }) => totals.ask(await deps.rpc.head(AbortSignal.timeout(HEAD_MS)))),
+      ),
     close: async () => {
       await Promise.all(pools.map(({ close }) => close()));
     },
@@ -90,10 +98,16 @@ function toTrend(past: Past, head: Block): Trend {
   };
 }
 
-function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | undefined) {
+function followPool(
+  config: PoolConfig,
+  deps: DashboardDeps,
+  readers: Readonly<Record<"loans" | "totals", Rpc>>,
+  scores: Scores | undefined,
+) {
   const { pool, protocol } = config;
   const prices = new PriceHistories(deps.config.feeds ?? USUAL_FEEDS);
-  const readBook = openPoolReading(config, { ...deps, store: separateStore(deps.store) });
+  const samples = new PriceSamples(deps.store, pool);
+  const readBook = openPoolReading(config, { ...deps, rpc: readers.loans, store: separateStore(deps.store) });
   let priced: readonly Priced[] = [];
 
   const warn = (error: unknown): void => {
@@ -106,12 +120,13 @@ function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | un
   const totalsDeps = {
     config,
     prices,
+    samples,
     isScored: (asset: Hex) => scores?.isScored(pool, asset) === true,
     findUsd: (asset: Hex) => priced.filter((one) => one.asset === asset).map(usdOf)[0] ?? NaN,
   };
   const totals = new MinuteReading(deps.clock, warn, (block, signal) =>
     readTotals(totalsDeps, block, {
-      reader: deps.rpc,
+      reader: readers.totals,
       multicall: deps.config.chain.multicall,
       blockHash: block.hash,
       signal,
@@ -134,7 +149,8 @@ function followPool(config: PoolConfig, deps: DashboardDeps, scores: Scores | un
 
   return {
     pool,
-    prices,
+    totals,
+    findPrices: (asset: Hex) => prices.find(asset) ?? samples.list(asset),
     read: async (head: Block): Promise<PoolOverview> => ({
       pool,
       title: PROTOCOLS[protocol].words.title,

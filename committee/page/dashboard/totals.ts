@@ -7,11 +7,13 @@ import type { Listing } from "../../pool/protocol.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { readSymbol } from "../../pool/symbols.ts";
 import type { PriceHistories } from "./prices.ts";
+import type { PriceSamples } from "./samples.ts";
 import type { ReserveState, Totals } from "./types.ts";
 
 export interface TotalsDeps {
   readonly config: PoolConfig;
   readonly prices: PriceHistories;
+  readonly samples: PriceSamples;
   /** Whether the node has the asset's prices already, because the committee scores them. */
   readonly isScored: (asset: Hex) => boolean;
   /** Where a pool counts in the asset that it lends, only the reading of its loans gives that asset's price. NaN until then. */
@@ -38,10 +40,20 @@ export async function readTotals(deps: TotalsDeps, block: Block, at: PinnedReade
   const usdPerUnit =
     countsInUsd || lent === undefined ? 1 : deps.findUsd(lent.asset) / lent.price.read(answers);
 
+  const priced = listings.assets.map((listing) => ({
+    ...listing,
+    ownPrice: listing.price.read(answers) || NaN,
+  }));
+  const known = priced
+    .filter(({ ownPrice }) => ownPrice > 0)
+    .map(({ asset, ownPrice }) => [asset, ownPrice] as const);
+  deps.samples.add(Number(block.timestamp), {
+    prices: Object.fromEntries(known),
+    usdPerUnit: orNull(usdPerUnit),
+  });
+
   const reserves = await Promise.all(
-    listings.assets.map((listing) =>
-      readReserve(deps, listing, listing.price.read(answers) * usdPerUnit || NaN, block, at),
-    ),
+    priced.map((listing) => readReserve(deps, listing, listing.ownPrice * usdPerUnit || NaN, block, at)),
   );
 
   return {
@@ -52,18 +64,22 @@ export async function readTotals(deps: TotalsDeps, block: Block, at: PinnedReade
 }
 
 async function readReserve(
-  { config, prices, isScored }: TotalsDeps,
-  { asset, symbol, feed }: Listing,
+  { config, prices, samples, isScored }: TotalsDeps,
+  { asset, symbol, feed, ownPrice }: Listing & { readonly ownPrice: number },
   priceUsd: number,
   block: Block,
   at: PinnedReader,
 ): Promise<ReserveState> {
   const feeds = [feed ?? [], config.assets[asset]?.feed ?? []].flat();
-  const [name, usage, changeBps] = await Promise.all([
+  const [name, usage, byFeed] = await Promise.all([
     symbol ?? readSymbol(asset, at),
     PROTOCOLS[config.protocol].readUsage?.(config.pool, asset, at).catch(passOverContractError),
-    isScored(asset) ? null : prices.readChange({ asset, feeds, priceUsd }, block, at),
+    isScored(asset) ? undefined : prices.readChange({ asset, feeds, priceUsd }, block, at),
   ]);
+
+  // A linked asset can fall to just the price of its base's feed, so the worse change counts.
+  const bySample = samples.findChange(asset, ownPrice, Number(block.timestamp));
+  const changeBps = byFeed === null ? null : orNull(Math.min(byFeed ?? Infinity, bySample ?? Infinity));
 
   const toUsd = (tokens = NaN): number | null => (tokens === 0 ? 0 : orNull(Math.round(tokens * priceUsd)));
 

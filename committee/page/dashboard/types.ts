@@ -44,7 +44,7 @@ export interface ReserveState {
   readonly name: string;
   /** The pool's own. */
   readonly priceUsd: number | null;
-  /** The change within a day. It is read only for assets whose price the committee does not score. */
+  /** The change of the pool's price within a day, in the unit that the pool counts in. */
   readonly changeBps: number | null;
   readonly suppliedUsd: number | null;
   readonly borrowedUsd: number | null;
@@ -67,6 +67,8 @@ export interface LoanFigures {
   readonly oldBadDebtUsd: number;
   /** If all prices but the dollar's fall within an hour and stay there for a day: collateral sold, and new bad debt. */
   readonly falls: readonly Readonly<Record<"fallBps" | "liquidatedUsd" | "badDebtUsd", number>>[];
+  /** Set if node.json lacks the depth of a collateral: `falls` then assumes few buyers, and these assume many. */
+  readonly deepFalls?: LoanFigures["falls"];
   /** By asset. */
   readonly collaterals: Readonly<Record<Hex, CollateralFigures>>;
   /** What was assumed or left out, a sentence each. */

@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
 import type { Block } from "../../chain/chain-reader.ts";
+import type { Rpc } from "../../chain/rpc.ts";
 import { currencySymbolOf } from "../../lib/currency.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -10,8 +11,6 @@ import type { HistoryDeps } from "./history.ts";
 import { readLimits } from "./limits.ts";
 import type { NamedLimit } from "./limits.ts";
 import { Lookups } from "./lookups.ts";
-import { paceRpc } from "./paced-rpc.ts";
-import type { PacedRpc } from "./paced-rpc.ts";
 import { listRestrictions } from "./restrictions.ts";
 import type { Tables } from "./rows.ts";
 import { SharedReading } from "./shared-reading.ts";
@@ -19,9 +18,12 @@ import { findSources } from "./sources.ts";
 import type { ScoredMarket, Sources, TimelineConfig } from "./sources.ts";
 import type { TimelineState } from "./types.ts";
 
+type Reader = Pick<Rpc, "send" | "block" | "call" | "head">;
+
 export interface FollowerDeps {
   readonly config: TimelineConfig & { readonly chain: { readonly chainId: number } };
-  readonly rpc: PacedRpc;
+  readonly rpc: Reader;
+  readonly openSlowRpc?: () => Reader;
   readonly log: Logger;
   readonly clock: { now(): number };
   readonly watched?: () => { readonly cancellers: readonly Hex[] } | undefined;
@@ -41,13 +43,13 @@ const MOST_LAG_S = 120n;
 const waitAtMost = (ms: number, work: Promise<unknown>): Promise<unknown> =>
   Promise.race([work, delay(ms, undefined, { ref: false })]);
 
-/** Keeps the stored timeline and the restrictions up with the chain while somebody looks. */
+/** Keeps the stored timeline and the restrictions up with the chain for a minute after each visit. */
 export class TimelineFollower {
   readonly #deps: FollowerDeps;
   readonly #tables: Tables;
   readonly #history: History;
   readonly #lookups: Lookups;
-  readonly #pacedRpc: PacedRpc;
+  readonly #slowRpc: Reader;
   readonly #stop = new AbortController();
   readonly #sources: SharedReading<Sources>;
   readonly #newest: SharedReading<Block>;
@@ -64,7 +66,7 @@ export class TimelineFollower {
     this.#tables = tables;
     this.#history = new History(tables);
     this.#lookups = new Lookups(currencySymbolOf(deps.config.chain.chainId) ?? "Native coin");
-    this.#pacedRpc = paceRpc(deps.rpc, this.#stop.signal);
+    this.#slowRpc = deps.openSlowRpc?.() ?? deps.rpc;
 
     this.#sources = new SharedReading(deps.clock, this.#warn);
     this.#newest = new SharedReading(deps.clock, this.#warn);
@@ -176,14 +178,14 @@ export class TimelineFollower {
   }
 
   #openHistoryDeps(head: Block): HistoryDeps {
-    let pinned = this.#pin(this.#pacedRpc, head);
+    let pinned = this.#pin(this.#slowRpc, head);
 
     return {
-      rpc: this.#pacedRpc,
+      rpc: this.#slowRpc,
       signal: this.#stop.signal,
       getDraftDeps: () => {
         if (this.#head !== null && this.#head.hash !== pinned.at.blockHash)
-          pinned = this.#pin(this.#pacedRpc, this.#head);
+          pinned = this.#pin(this.#slowRpc, this.#head);
         return pinned;
       },
       pause: async () => {
@@ -193,7 +195,7 @@ export class TimelineFollower {
     };
   }
 
-  #pin(rpc: PacedRpc, { hash }: Block): DraftDeps {
+  #pin(rpc: Reader, { hash }: Block): DraftDeps {
     const at = {
       reader: rpc,
       multicall: this.#deps.config.chain.multicall,

@@ -1,6 +1,7 @@
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import type { Store } from "../../store/sqlite.ts";
 import type { TimelineFilter } from "../../store/timeline.ts";
+import type { Background } from "../listener.ts";
 import { CsvDownload, QueryError } from "../replies.ts";
 import { recordAlerts } from "./alerts.ts";
 import { writeCsv } from "./csv.ts";
@@ -17,12 +18,11 @@ export interface TimelineDeps extends FollowerDeps {
   readonly listMarkets: () => readonly ScoredMarket[] | undefined;
 }
 
-export interface Timeline {
+export interface Timeline extends Background {
   readonly routes: {
     readonly "/api/timeline": (query: URLSearchParams) => Promise<TimelineState>;
     readonly "/api/timeline.csv": (query: URLSearchParams) => Promise<CsvDownload>;
   };
-  readonly close: () => Promise<void>;
 }
 
 const USUAL_LIMIT = 20;
@@ -65,6 +65,7 @@ export function openTimeline(deps: TimelineDeps): Timeline {
 
   return {
     routes: { "/api/timeline": readPage, "/api/timeline.csv": download },
+    keepUp: visit,
     close: async () => follower?.close(),
   };
 }

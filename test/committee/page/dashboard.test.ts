@@ -15,7 +15,13 @@ function aDashboard(market: Market, options: NodeOptions = {}) {
     chain: { multicall: lowerHex(market.multicall) },
     pools: readers.map((reader) => reader.config),
   };
-  const { routes } = openDashboard({ config, rpc, store, log: silentLogger, clock: { now: () => 0 } });
+  const { routes, keepUp } = openDashboard({
+    config,
+    rpc,
+    store,
+    log: silentLogger,
+    clock: { now: () => 0 },
+  });
   const ask = async (): Promise<PoolOverview> => (await routes["/api/dashboard"]()).pools[0]!;
 
   /** A minute later, once both readings have ended. */
@@ -29,7 +35,7 @@ function aDashboard(market: Market, options: NodeOptions = {}) {
     return ask();
   }
 
-  return { ask, read };
+  return { ask, read, keepUp };
 }
 
 for (const protocol of PROTOCOLS) {
@@ -65,11 +71,29 @@ for (const protocol of PROTOCOLS) {
       expect(collaterals[lowerHex(market.held.token)]!.distances.map((group) => group.loans)).to.deep.equal([
         0, 0, 0, 1, 0, 0, 1,
       ]);
+      expect(loans.last!.deepFalls).to.have.length(3);
       expect(flags.join()).to.include("assume USD 500,000");
 
       await market.setPrice(160);
       expectNearly((await read()).loans.last!.dueUsd, 14_500, 2);
     });
+
+    if (protocol === "morpho") {
+      it("gives a day's change of a price without a feed, from a sample that it took unvisited before a restart", async () => {
+        const { store } = market.startNode();
+        await market.pass(HOUR - ((await market.pass(1)) % HOUR));
+        const unvisited = aDashboard(market, { store });
+        await unvisited.keepUp();
+
+        await market.pass(24 * HOUR);
+        await market.setPrice(170);
+        const { reserves } = (await aDashboard(market, { store }).read()).totals.last!;
+
+        expect(reserves.find(({ asset }) => asset === lowerHex(market.held.token))!.changeBps).to.equal(
+          -15_00,
+        );
+      });
+    }
 
     if (protocol !== "aave") return;
 

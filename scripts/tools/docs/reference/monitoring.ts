@@ -37,7 +37,7 @@ const PUBLIC_ROUTES: Routes = {
   "/api/history?market=ID": `A week of hourly scores and prices, or with \`&days=N\` up to 30 days. ${linkTypes("types.ts")}`,
   "/api/dashboard": `Each pool's supply, debt and caps, and what falls would liquidate or lose. ${linkTypes("dashboard/types.ts")}`,
   "/api/prices?pool=ADDRESS&asset=ADDRESS":
-    "A month of `times` and `pricesUsd` for an asset without a score, once `/api/dashboard` has read it.",
+    "A month of `times` and `pricesUsd` for the price that the pool uses, as far as the node has them.",
   "/api/timeline":
     "Every action with its time, reason and transaction, and the restrictions in force. [Filters and limits](timeline.md).",
   "/api/timeline.csv": "The same actions as a CSV file.",
