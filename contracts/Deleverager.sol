@@ -367,7 +367,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         (offer.fee, offer.repaid, offer.taken) = (Bps.wrap(uint16(fee)), repaid, taken);
     }
 
-    function _isStopped(address asset) internal view returns (bool) {
+    function _isStopped(address asset) private view returns (bool) {
         uint256 configuration = pool.getConfiguration(asset);
         return configuration.isFrozen() || configuration.isPaused() || isDisabled[asset];
     }

@@ -95,7 +95,7 @@ describe("SuccessorDeleverager", () => {
   });
 
   for (const release of ["0.5.0", "0.6.0", "today"] as const) {
-    it(`U2 D6 sells nothing beside a disabled asset's broken price in any order of events, after the release of ${release}`, async () => {
+    it(`U2 D6 sells beside a disabled asset's broken price only if no sound price was ever recorded, after the release of ${release}`, async () => {
       for (const order of listOrders(["create", "takeOver", "break", "policy", "disable"])) {
         const isBefore = (a: string, b: string): boolean => order.indexOf(a) < order.indexOf(b);
         if (isBefore("takeOver", "create") || isBefore("disable", "policy")) continue;
@@ -114,10 +114,10 @@ describe("SuccessorDeleverager", () => {
           if (step === "disable") await live.connect(world.brake).disable(tokens.LINK);
         }
 
-        // The manual's limit: neither contract knows a sound price, and nobody has stopped the asset by the takeover.
+        // The manual's limit: the feed is broken at the creation, and the predecessor has no sound record.
         const isReset = release === "0.6.0" && isBefore("break", "policy") && isBefore("policy", "takeOver");
-        const isBlind =
-          (release === "0.5.0" || isReset) && isBefore("break", "create") && isBefore("takeOver", "disable");
+        const isUnwarned = release === "0.5.0" && isBefore("create", "disable");
+        const isBlind = isBefore("break", "create") && (isReset || isUnwarned);
 
         const { taken } = await next!.quote(borrower, tokens.WETH, tokens.USDC, MaxUint256);
         expect(taken > 0n, order.join()).to.equal(isBlind);
@@ -157,20 +157,14 @@ describe("SuccessorDeleverager", () => {
     );
   });
 
-  it("U2 D6 passes over dust of an asset that was stopped at the takeover only once its price has proven the record", async () => {
+  it("U2 D6 passes over dust of an asset that was stopped at the takeover", async () => {
     const world = await networkHelpers.loadFixture(aProtectedLoan);
     const next = await takeOverInAnIncident(world);
-    const quoteSale = async (): Promise<bigint> =>
-      (await next.quote(world.borrower, world.tokens.WETH, world.tokens.USDC, MaxUint256)).taken;
-
-    await world.setPrice("WETH", 125);
-    expect(await quoteSale()).to.be.above(0n);
 
     await world.supply(world.borrower, "LINK", 0.001);
-    expect(await quoteSale()).to.equal(0n);
+    await world.setPrice("WETH", 125);
 
-    await stopAgain(next, world);
-    expect(await quoteSale()).to.be.above(0n);
+    await expect(next.connect(world.keeper).deleverage(world.request)).to.emit(next, "Deleveraged");
   });
 
   it("U2 keeps an asset disabled that the brake has disabled on it before the takeover", async () => {

@@ -145,11 +145,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
-    "SuccessorDeleverager._holdsUnprovenAsset":
-      "Views of the pool, once for each asset of a loan that was stopped at the takeover.",
     "SampledSkillLedger.seedFeed":
       "It asks the oracle, which lists 64 markets at most, and usually stops at the first.",
-    "SuccessorCaps._copyAdaptiveRoom, SuccessorCaps._takeOverMarket, SuccessorDeleverager._takeOverAsset, SuccessorDeleverager._readFormerRecord, SuccessorGuardian._readFormerPolicy, SuccessorGuardian._readFormerState, SuccessorGuardian._takeOverMarket, SuccessorSteward._takeOverMarket, SuccessorVaultV2Adapter._copyLowering, SuccessorVaultV2Adapter.copyLowerings":
+    "SuccessorCaps._copyAdaptiveRoom, SuccessorCaps._takeOverMarket, SuccessorDeleverager.constructor, SuccessorDeleverager._takeOverAsset, SuccessorDeleverager._readFormerRecord, SuccessorGuardian._readFormerPolicy, SuccessorGuardian._readFormerState, SuccessorGuardian._takeOverMarket, SuccessorSteward._takeOverMarket, SuccessorVaultV2Adapter._copyLowering, SuccessorVaultV2Adapter.copyLowerings":
       "A takeover must copy every market or none (U2). If it fails, the predecessor goes on.",
     "CompoundV2PauseAdapter._isWoundDown, VenusCollateralAdapter.eModesOf, CompoundV2PauseAdapter.isFreezeUndone, VenusMarkets.constructor":
       "Once for each market or e-mode, which only the pool's admin lists. Tested with 50 markets.",
