@@ -66,12 +66,12 @@ function Forecasts(props: ForecastsProps) {
   );
 }
 
-/** Errors that are closer than this are told as equal. */
-const SAME_LOSS = 0.0005;
+/** Errors that differ by less than this share are told as equal. */
+const SAME_LOSS = 0.005;
 
-const isBetter = ({ brierLoss, baseLoss }: SkillState): boolean => brierLoss < baseLoss - SAME_LOSS;
+const isBetter = ({ brierLoss, baseLoss }: SkillState): boolean => brierLoss < baseLoss * (1 - SAME_LOSS);
 const compared = (skill: SkillState): string =>
-  isBetter(skill) ? "better" : skill.brierLoss > skill.baseLoss + SAME_LOSS ? "worse" : "no better";
+  isBetter(skill) ? "better" : skill.brierLoss > skill.baseLoss * (1 + SAME_LOSS) ? "worse" : "no better";
 
 /** A mean forecast this far from the base rate is worth a word. */
 const BIAS_BPS = 500;

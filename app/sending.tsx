@@ -20,6 +20,8 @@ export function useSending(chainId: number, then = "Try again.") {
   const { wallet } = useWallet();
   const [news, setNews] = useState<News | null>(null);
   const [isBusy, setBusy] = useState(false);
+  /** It outlasts `isBusy`, which ends when a wallet or the chain is slow. */
+  const [isPending, setPending] = useState(false);
   const running = useRef<AbortController | null>(null);
   useEffect(() => () => running.current?.abort(), []);
 
@@ -31,6 +33,7 @@ export function useSending(chainId: number, then = "Try again.") {
       setNews(latest);
       setBusy(isWaiting);
     };
+    setPending(true);
     say({ text: "Confirm in your wallet." }, true);
     let timer = setTimeout(say, SILENT_MS, { text: "Your wallet has not answered. Look for its window." });
     const onSent = () => {
@@ -57,6 +60,7 @@ export function useSending(chainId: number, then = "Try again.") {
       say({ text: sentenceOf(error), ...(error instanceof WrongChain ? { onSwitch } : {}) });
     } finally {
       clearTimeout(timer);
+      if (!signal.aborted) setPending(false);
       // The action may have connected the wallet.
       readAccount();
     }
@@ -66,7 +70,7 @@ export function useSending(chainId: number, then = "Try again.") {
     wallet === undefined
       ? null
       : (action: (sending: Sending) => Promise<string>) => void attempt(wallet, action);
-  return { news, isBusy, start };
+  return { news, isBusy, isPending, start };
 }
 
 export const Status = ({

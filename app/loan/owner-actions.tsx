@@ -23,7 +23,7 @@ type Action = (sending: Sending) => Promise<void>;
 
 /** Buttons that only the wallet of the loan's owner gets, and what became of the last click. */
 export function useOwnerButton(owner: Owner | null) {
-  const { news, isBusy, start } = useSending(owner?.chainId ?? 0);
+  const { news, isBusy, isPending, start } = useSending(owner?.chainId ?? 0);
   const { account } = useWallet();
 
   const isOwner = owner !== null && account?.toLowerCase() === owner.owner;
@@ -43,7 +43,7 @@ export function useOwnerButton(owner: Owner | null) {
       </button>
     );
 
-  return { news, isBusy, isOwner, button };
+  return { news, isBusy, isPending, isOwner, button };
 }
 
 /** The same for changes of the protection. Null where nothing can be changed. */

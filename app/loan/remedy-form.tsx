@@ -71,7 +71,7 @@ export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
         onClose("");
       }}
     >
-      <fieldset disabled={sender.isBusy}>
+      <fieldset disabled={sender.isPending}>
         {choices.some((one) => one !== remedy) && (
           <div class="presets" role="group" aria-label="Asset">
             {choices.map((one) => (
@@ -93,13 +93,13 @@ export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
           {...view}
           remedy={remedy}
           typed={typed}
-          fault={typeof units === "string" && !sender.isBusy ? units : null}
+          fault={typeof units === "string" && !sender.isPending ? units : null}
           onType={(text) => {
             setEntry({ asset, typed: text });
           }}
         />
       </fieldset>
-      {remedy === undefined && !sender.isBusy && (
+      {remedy === undefined && !sender.isPending && (
         <p class="doubt" role="alert">
           This has to wait. {refusals.join(" ") || "The loan's figures are not known now."}
         </p>
@@ -183,7 +183,7 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
 
   // The node may read the payment before the wallet reports it, and a new preview would then count it twice.
   const shown = useRef(current);
-  if (!sender.isBusy) shown.current = current;
+  if (!sender.isPending) shown.current = current;
   const { figures, warning, batch } = shown.current;
 
   const pay = async (sending: Sending): Promise<void> => {
@@ -215,7 +215,13 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
       ) : (
         <p class="note">Connect the wallet of the loan's owner, or take the transactions from here.</p>
       )}
-      {sender.button(batch.name, pay)}
+      {sender.isPending && !sender.isBusy ? (
+        <p class="problem">
+          This payment may still go through. Reject or cancel it in your wallet before you make another.
+        </p>
+      ) : (
+        sender.button(batch.name, pay)
+      )}
       <Status news={sender.news} />
       <CopyBatch {...owner} batch={batch} />
     </>

@@ -12,7 +12,7 @@ import { formatChance, nameRisk } from "./words.ts";
 import { listLtvs } from "./ltvs.ts";
 import type { AssetView } from "./pools.ts";
 
-interface Props extends Pick<AssetView, "markets" | "ltv" | "priceUsd" | "hasOwnFeed"> {
+interface Props extends Pick<AssetView, "markets" | "ltv" | "priceUsd" | "reserve"> {
   /** Undefined for a whole pool, and in a recording. */
   readonly place: Readonly<Record<"pool" | "asset", Hex>> | undefined;
   readonly shown: Shown;
@@ -32,20 +32,20 @@ const DAY = 24 * HOUR;
 const PERIODS = { Day: DAY, Week: 7 * DAY, Month: 30 * DAY };
 const MOST_ENTRIES = 2_000;
 
-async function readMonth({ markets, hasOwnFeed, place, shown }: Props, signal: AbortSignal): Promise<Month> {
+async function readMonth({ markets, reserve, place, shown }: Props, signal: AbortSignal): Promise<Month> {
   const query = new URLSearchParams(place).toString();
   const from = Math.floor(shown.now) - PERIODS.Month;
 
   const [pasts, prices, timeline] = await Promise.all([
     Promise.all(markets.map(({ id }) => shown.readPast(id, signal))),
-    place && !hasOwnFeed ? askSoon<Past>(`/api/prices?${query}`, signal).catch(() => undefined) : undefined,
+    place && reserve ? askSoon<Past>(`/api/prices?${query}`, signal).catch(() => undefined) : undefined,
     place &&
       askSoon<TimelineState>(`/api/timeline?${query}&from=${from}&limit=${MOST_ENTRIES}`, signal).catch(
         () => undefined,
       ),
   ]);
 
-  return { pasts, prices: hasOwnFeed ? pasts[0] : prices, timeline };
+  return { pasts, prices: reserve ? prices : pasts[0], timeline };
 }
 
 /** A committee that has just begun would leave a week nearly empty. */
@@ -72,7 +72,7 @@ export function History(props: Props) {
     return () => {
       stop.abort();
     };
-  }, [markets[0]?.score?.observedAt, newestId, props.hasOwnFeed, Math.floor(shown.now / 60)]);
+  }, [markets[0]?.score?.observedAt, newestId, props.reserve?.asset, Math.floor(shown.now / 60)]);
 
   return (
     <section class="panel">

@@ -29,7 +29,7 @@ export interface PoolView {
   readonly scores: readonly MarketState[];
   /** The newest first, without the settled ones. Null if they are unknown. */
   readonly restrictions: readonly Restriction[] | null;
-  /** What the DAO or an admin closed more than a month ago. */
+  /** Those that are older than a month, on assets that no longer matter. */
   readonly settled: readonly Restriction[];
   readonly lastAction: TimelineEntry | undefined;
 }
@@ -48,8 +48,6 @@ export interface AssetView {
   readonly priceUsd: number | null;
   /** Within a day. */
   readonly changeBps: number | null;
-  /** Whether the first market's feed gives the price that the pool uses. */
-  readonly hasOwnFeed: boolean;
   readonly ltv: MarketState["ltv"];
   readonly restrictions: readonly Restriction[];
 }
@@ -68,15 +66,16 @@ export function listPools(sources: Sources): PoolView[] {
 
   return [...addresses].map((address) => {
     const own = markets.filter(({ target }) => target === address);
+    const overview = dashboard?.pools.find((one) => one.pool === address);
     const all = timeline?.restrictions
       ?.filter((one) => one.pool === address)
       .sort((a, b) => (b.cause?.time ?? 0) - (a.cause?.time ?? 0));
     const pool = {
       address,
-      overview: dashboard?.pools.find((one) => one.pool === address),
+      overview,
       scores: own.filter(isOfWholePool),
-      restrictions: all?.filter((one) => !isSettled(one, sources)) ?? null,
-      settled: all?.filter((one) => isSettled(one, sources)) ?? [],
+      restrictions: all?.filter((one) => !isSettled(one, overview, sources)) ?? null,
+      settled: all?.filter((one) => isSettled(one, overview, sources)) ?? [],
       lastAction:
         timeline?.completeSince == null ? undefined : timeline.entries.find((one) => one.pool === address),
     };
@@ -127,40 +126,54 @@ function listAssets(
   });
 }
 
-/** A market's feed that is further from the pool's price stands in for another asset, as ether's does for staked ether. */
-const FEED_TOLERANCE = 0.02;
-
+/** A market's feed stands in only where the node does not read the pool. */
 function findPrice(
   market: MarketState | undefined,
   trend: Trend | undefined,
   reserve: ReserveState | undefined,
-): Pick<AssetView, "priceUsd" | "changeBps" | "hasOwnFeed"> {
-  const ofPool = {
-    priceUsd: reserve?.priceUsd ?? null,
-    changeBps: reserve?.changeBps ?? null,
-    hasOwnFeed: false,
-  };
-  if (market?.kind !== "price" || market.priceUsd === null) return ofPool;
+): Pick<AssetView, "priceUsd" | "changeBps"> {
+  if (reserve !== undefined) return { priceUsd: reserve.priceUsd, changeBps: reserve.changeBps };
 
-  const { priceUsd } = market;
-  if (reserve !== undefined && Math.abs((reserve.priceUsd ?? 0) / priceUsd - 1) > FEED_TOLERANCE)
-    return ofPool;
-
+  const priceUsd = market?.kind === "price" ? market.priceUsd : null;
   const dayAgoUsd = trend?.dayAgoUsd ?? null;
-  const changeBps =
-    dayAgoUsd === null
-      ? null
-      : Math.min(Math.round(100_00 * (priceUsd / dayAgoUsd - 1)), ofPool.changeBps ?? Infinity);
 
-  return { priceUsd, changeBps, hasOwnFeed: true };
+  return {
+    priceUsd,
+    changeBps:
+      priceUsd === null || dayAgoUsd === null ? null : Math.round(100_00 * (priceUsd / dayAgoUsd - 1)),
+  };
 }
 
+/** A share of the pool's debt. */
+export const NOTABLE_DEBT = 0.01;
 const MONTH_S = 30 * 86_400;
 
-/** Real pools keep retired assets closed for years. A pause, and whatever Breakwater did, stay news until they end. */
-function isSettled({ kind, cause }: Restriction, { timeline, now }: Sources): boolean {
-  const isByBreakwater = cause !== null && cause.by !== "dao" && cause.by !== "admin";
-  if (kind === "paused" || isByBreakwater) return false;
+/** Whether so much debt rests on these assets, or is owed in them, that they matter to the pool. If that is unknown, they do. */
+export function isNotable(
+  assets: readonly { readonly address: Hex | undefined }[],
+  { overview }: Pick<PoolView, "overview">,
+): boolean {
+  const figures = overview?.loans.last;
+  if (figures == null || assets.length === 0) return assets.length > 0;
 
-  return now - (cause?.time ?? timeline?.completeSince ?? now) > MONTH_S;
+  const stakes = assets.map(({ address }) => {
+    const reserve = overview?.totals.last?.reserves.find(({ asset }) => asset === address);
+    return reserve === undefined
+      ? Infinity
+      : (reserve.borrowedUsd ?? Infinity) + (figures.collaterals[reserve.asset]?.backedUsd ?? 0);
+  });
+
+  return (
+    stakes.reduce((sum, usd) => sum + usd, (1 - figures.judgedShare) * figures.debtUsd) >=
+    NOTABLE_DEBT * figures.debtUsd
+  );
 }
+
+/** Real pools keep retired assets closed for years. */
+const isSettled = (
+  { asset, cause }: Restriction,
+  overview: PoolOverview | undefined,
+  { timeline, now }: Sources,
+): boolean =>
+  now - (cause?.time ?? timeline?.completeSince ?? now) > MONTH_S &&
+  !isNotable([{ address: asset }], { overview });

@@ -29,12 +29,12 @@ export const Restrictions = ({
     {restrictions?.length === 0 && (
       <p>
         Nothing {settled.length > 0 && "new "}is frozen or stopped
-        {lacksSteward ? "." : ", and no limit on loans is lowered."}
+        {lacksSteward || settled.length > 0 ? "." : ", and no limit on loans is lowered."}
       </p>
     )}
     <List restrictions={restrictions ?? []} {...shared} />
     {settled.length > 0 && (
-      <Fold title={`${count(settled.length, "restriction")} older than a month`}>
+      <Fold title={`${count(settled.length, "restriction")} on minor assets, older than a month`}>
         {() => <List restrictions={settled} {...shared} />}
       </Fold>
     )}
@@ -50,12 +50,12 @@ export const Restrictions = ({
   </section>
 );
 
-const MOST_OPEN = 3;
+const MOST_OPEN = 4;
 
-/** Every stop stands open. On an ordinary day many limits are a little lower, so those fold away beyond the first few. */
+/** A large pool has dozens, so all but the first few fold away. Stops come before lowered limits. */
 function List({ restrictions, ...shared }: Props & { readonly restrictions: readonly Restriction[] }) {
   const sorted = restrictions.toSorted((a, b) => Number(isStop(b)) - Number(isStop(a)));
-  const folded = sorted.slice(MOST_OPEN).filter((restriction) => !isStop(restriction));
+  const folded = sorted.slice(MOST_OPEN);
   const list = (some: readonly Restriction[]) => (
     <ul>
       {some.map((restriction) => (
@@ -66,9 +66,9 @@ function List({ restrictions, ...shared }: Props & { readonly restrictions: read
 
   return (
     <>
-      {list(sorted.filter((restriction) => !folded.includes(restriction)))}
+      {list(sorted.slice(0, MOST_OPEN))}
       {folded.length > 0 && (
-        <Fold title={count(folded.length, "more lowered limit")}>{() => list(folded)}</Fold>
+        <Fold title={count(folded.length, "more restriction")}>{() => list(folded)}</Fold>
       )}
     </>
   );
@@ -83,7 +83,7 @@ function Item({ chainId, now, ...restriction }: Restriction & Pick<Props, "chain
       <p>
         {cause === null
           ? "This node's timeline does not say when or why it began."
-          : `Since ${utc(cause.time)} (${span(Math.max(0, now - cause.time))}). At that time: ${withNames(cause.reason, {})}`}{" "}
+          : `Since ${utc(cause.time)} (${span(Math.max(0, now - cause.time))}). ${cause.by === "guardian" ? "At that time: " : ""}${withNames(cause.reason, {})}`}{" "}
         {withNames(ending.sentence, {})}{" "}
         {ending.vote && <a href={`#/vote/${ending.vote.marketId}`}>Open that vote</a>}
       </p>

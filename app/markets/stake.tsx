@@ -79,7 +79,7 @@ const ROWS = [
 /** One amount, or a range if the number of buyers is unknown. The bar is the share of all debt. */
 const Amount = ({ cases, debtUsd }: { readonly cases: readonly number[]; readonly debtUsd: number }) => (
   <td>
-    <b>{[...new Set(cases.toSorted((a, b) => a - b).map(compact))].join(" to ")}</b>
+    <b>{[...new Set(cases.toSorted((a, b) => a - b).map(compact))].join("–")}</b>
     <span class="meter" aria-hidden="true">
       <span style={{ width: `${Math.min(100, (100 * Math.max(...cases)) / debtUsd || 0)}%` }} />
     </span>

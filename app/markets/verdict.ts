@@ -1,5 +1,6 @@
 // The answer to "Is the pool in danger?". A pool is calm only if nothing is wrong and nothing is unknown.
 import type { AlertState } from "../../committee/jobs/tripwires/types.ts";
+import { trueOf } from "../../committee/lib/words.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { currentScoreOf } from "../at-risk.ts";
 import { percent, price, span, usd, withNames } from "../format.ts";
@@ -14,6 +15,7 @@ import {
   rateScore,
 } from "./levels.ts";
 import type { Level, Moment } from "./levels.ts";
+import { NOTABLE_DEBT, isNotable } from "./pools.ts";
 import type { AssetView, PoolView } from "./pools.ts";
 import { describeShare, nameSome } from "./words.ts";
 
@@ -39,9 +41,8 @@ const TITLES: Readonly<Record<Level, string>> = {
   calm: "The pool is calm",
 };
 
-/** Shares of the pool's debt. The first is also the loss that the example guardian acts on. */
+/** A share of the pool's debt. It is also the loss that the example guardian acts on. */
 const NOTABLE_LOSS = 0.001;
-const NOTABLE_DEBT = 0.01;
 /** A pool is read once a minute. */
 export const OLD_READING_S = 600;
 /** Of a reserve's supply. */
@@ -62,25 +63,22 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
   ].sort(([a], [b]) => compareLevels(a, b));
 
   const level = findings[0]?.[0] ?? "calm";
-  const isScored = pool.scores.length > 0 || pool.assets.some(({ markets }) => markets.length > 0);
-  const allClear = `No major collateral has fallen sharply in a day${isScored ? ", and the forecast risk is normal." : ". This node has no forecast."}`;
-
   return {
     level,
     title: TITLES[level],
-    findings: level === "calm" ? [allClear] : findings.map(([, text]) => text),
+    findings: level === "calm" ? describeCalm(pool) : findings.map(([, text]) => text),
   };
 }
 
-/** Whether so much debt rests on these assets together that they matter to the whole pool. If that is unknown, they do. */
-function isNotable(assets: readonly AssetView[], { overview }: PoolView): boolean {
-  const figures = overview?.loans.last;
-  if (figures == null) return assets.length > 0;
+function describeCalm(pool: PoolView): string[] {
+  const isScored = pool.scores.length > 0 || pool.assets.some(({ markets }) => markets.length > 0);
+  const linked = pool.assets.filter(({ reserve }) => reserve?.hasOwnPast === false);
 
-  return (
-    assets.length > 0 &&
-    sumBacked(assets) + (1 - figures.judgedShare) * figures.debtUsd >= NOTABLE_DEBT * figures.debtUsd
-  );
+  return trueOf([
+    `No major collateral has fallen sharply in a day${isScored ? ", and the forecast risk is normal." : ". This node has no forecast."}`,
+    isNotable(linked, pool) &&
+      `For ${nameSome(linked)}, that goes by linked assets until this node has run for a day.`,
+  ]);
 }
 
 const sumBacked = (assets: readonly AssetView[]): number =>
@@ -156,7 +154,7 @@ function findLosses({ overview }: PoolView): Finding[] {
   if (least !== undefined && least.badDebtUsd > NOTABLE_DEBT * debtUsd)
     findings.push([
       "caution",
-      `A fall of ${percent(least.fallBps)} would leave ${usd(least.badDebtUsd)} of bad debt.`,
+      `A fall of ${percent(least.fallBps)} could leave up to ${usd(least.badDebtUsd)} of bad debt.`,
     ]);
 
   return findings;

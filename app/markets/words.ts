@@ -1,6 +1,6 @@
 import { RISK_NAMES, sentence } from "../../committee/lib/words.ts";
 import type { MarketState } from "../../committee/page/types.ts";
-import { chanceOf, exactly, listNames } from "../format.ts";
+import { chanceOf, count, exactly, listNames } from "../format.ts";
 import { STOP_NAMES } from "./levels.ts";
 import type { PoolView } from "./pools.ts";
 
@@ -25,8 +25,12 @@ export const formatChance = (market: MarketState, scoreBps: number): string =>
 /** Rounded down, so that a part is never called the whole. */
 export const describeShare = (share: number): string => exactly(Math.floor(share * 1e3) * 10);
 
-/** Names every restriction in a few words, such as "Frozen: LINK" and "LTV cut: WETH and wstETH". */
+/** Every restriction in a few words, such as "Frozen: LINK" and "LTV cut: 12 assets". */
 export const summarizeRestrictions = ({ restrictions }: PoolView): string[] =>
-  [...Map.groupBy(restrictions ?? [], ({ kind }) => kind)].map(
-    ([kind, same]) => `${STOP_NAMES[kind]}: ${nameSome(same)}`,
-  );
+  Object.entries(STOP_NAMES).flatMap(([kind, words]) => {
+    const names = new Set(restrictions?.filter((one) => one.kind === kind).map(({ name }) => name));
+
+    return names.size === 0
+      ? []
+      : `${words}: ${names.size > MOST_NAMED ? count(names.size, "asset") : listNames([...names])}`;
+  });

@@ -4,7 +4,7 @@ import { ledgerAbi } from "../lib/abi.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import type { PinnedReader } from "../chain/chain-reader.ts";
-import { MARKET_KIND } from "../chain/roster.ts";
+import { MARKET_KIND, feedOf } from "../chain/roster.ts";
 import type { Roster } from "../chain/roster.ts";
 import { readOptionalViews } from "../chain/views.ts";
 import type { NodeDeps } from "../node/parts.ts";
@@ -47,11 +47,13 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
   const readState = createStateReader(deps, readPast);
   const dashboard = openDashboard(deps, {
     readPast,
-    isScored: (pool, asset) =>
-      (deps.contexts.current?.roster.markets ?? []).some(
+    findFeed: (pool, asset) => {
+      const market = deps.contexts.current?.roster.markets.find(
         ({ kind, target, subject }) =>
           kind === MARKET_KIND.Collateral && target === pool && subject === asset,
-      ),
+      );
+      return market && feedOf(market, deps.config.feeds);
+    },
   });
   const timeline = openTimeline({
     ...deps,

@@ -105,7 +105,7 @@ export function someAnswers(changes: Changes = {}): Answers {
   );
 
   const usage = {
-    changeBps: null,
+    hasOwnPast: true,
     suppliedUsd: 5e6,
     borrowedUsd: 1.5e6,
     ltvBps: 80_00,
@@ -116,6 +116,7 @@ export function someAnswers(changes: Changes = {}): Answers {
     asset: asset!,
     name,
     priceUsd,
+    changeBps: priceUsd && Math.round(100_00 * (priceUsd / 2_000 - 1)),
     ...(i === 0 && changes.reserve),
   }));
   const distances = [0, 10_00, null].map((upToBps, loans) => ({ upToBps, loans, debtUsd: loans * 1e6 }));

@@ -13,6 +13,9 @@ function judge(changes: Changes, isOutdated = false): Verdict {
   return judgePool(pool!, { ...state, now: state.block.time, isOutdated, isRecording: false });
 }
 
+const RETIRED = { loans: { collaterals: {} }, reserve: { borrowedUsd: 0 } };
+const OLD_FREEZE = { timeline: { restrictions: [aRestriction(0, { cause: null })] } };
+
 describe("The verdict on a pool", () => {
   const cases: readonly (readonly [when: string, Changes, level: string, words: RegExp])[] = [
     [
@@ -24,7 +27,7 @@ describe("The verdict on a pool", () => {
     ["a collateral crashes", { market: { priceUsd: 1_700 } }, "danger", /WETH fell 15\s%.*USD 3.0 million/],
     [
       "an asset crashes that backs no debt",
-      { market: { priceUsd: 1_700 }, loans: { collaterals: {} } },
+      { market: { priceUsd: 1_700 }, ...RETIRED },
       "caution",
       /WETH fell/,
     ],
@@ -35,8 +38,6 @@ describe("The verdict on a pool", () => {
       "danger",
       /fell 33/,
     ],
-    ["it falls to just that feed's price", { reserve: { changeBps: -17_00 } }, "danger", /fell 17/],
-    ["only that feed has a past", { reserve: { priceUsd: 2_400 } }, "unknown", /price change of WETH/],
     ["a depeg lasts", { reserve: { name: "USDe", priceUsd: 0.85, changeBps: 0 } }, "danger", /peg of USDe/],
     [
       "a principal token has its usual discount",
@@ -45,12 +46,6 @@ describe("The verdict on a pool", () => {
       /normal/,
     ],
     ["a reserve is lent out", { reserve: { borrowedUsd: 5e6 } }, "caution", /unable to withdraw/],
-    [
-      "an asset was retired before the timeline",
-      { timeline: { restrictions: [aRestriction(0, { cause: null })] } },
-      "calm",
-      /normal/,
-    ],
     [
       "a freeze of unknown age may be new",
       { timeline: { completeSince: null, restrictions: [aRestriction(0, { cause: null })] } },
@@ -68,6 +63,20 @@ describe("The verdict on a pool", () => {
       { state: { tripwires: { block: 1, problems: ["It failed."], assets: [], alerts: [] } } },
       "unknown",
       /incomplete/,
+    ],
+    [
+      "only a linked feed has a past",
+      { reserve: { hasOwnPast: false } },
+      "calm",
+      /For WETH, that goes by linked/,
+    ],
+    ["an asset was retired long ago", { ...OLD_FREEZE, ...RETIRED }, "calm", /normal/],
+    ["a main asset was frozen long ago", OLD_FREEZE, "caution", /frozen/],
+    [
+      "a lent dollar stays off its peg",
+      { ...RETIRED, reserve: { name: "USDC", priceUsd: 0.8 } },
+      "danger",
+      /peg/,
     ],
     ["a feed is stuck", { state: aStuckFeed() }, "danger", /trades at USD\s1,700/],
     ["bad debt is new", { loans: { badDebtUsd: 9_000 } }, "danger", /USD 9,000 of debt is not covered/],

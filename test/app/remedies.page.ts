@@ -18,6 +18,22 @@ async function connectStubborn(page: Page): Promise<void> {
 }
 
 describe("A loan in danger", () => {
+  it("offers no second payment while the wallet has not answered the first", () => {
+    const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(aSoldBorrower()) };
+
+    return visit({ path: "loan", routes, prepare: connectStubborn }, async (page) => {
+      const payment = page.getByRole("button", { name: "Repay 1,701 USDC" });
+      await page.getByRole("button", { name: "Repay", exact: true }).click();
+      await payment.waitFor();
+
+      await page.evaluate("void (window.ethereum.request = () => new Promise(() => {}))");
+      await payment.click();
+
+      await says(page, "This payment may still go through.", 20_000);
+      expect(await payment.count()).to.equal(0);
+    });
+  });
+
   it("leads with the latest sale, and offers the repayment that the reference price calls for", () => {
     let answer = aSoldBorrower();
     const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(answer) };

@@ -14,20 +14,24 @@ export type HourlyPrices = Pick<HistoryState, "times" | "pricesUsd">;
 
 interface PricedAsset {
   readonly asset: Hex;
-  /** The feeds that may have its price in dollars, the best first. */
+  /** The feeds that it is priced or scored by. */
   readonly feeds: readonly Hex[];
   readonly priceUsd: number;
 }
 
 export const MONTH_HOURS = 720;
 const DAY_HOURS = 24;
-/** A feed that is further from the pool's price is a rate, or belongs to a linked asset. */
+/** A feed that is further from the pool's price is not drawn as the asset's price. */
 const TOLERANCE = 0.02;
 
 /** A month of prices for the assets of one pool, from the rounds that their feeds keep. */
 export class PriceHistories {
   readonly #settings: FeedSettings;
   readonly #histories = new Map<Hex, FeedHistory>();
+  readonly #readings = new Map<
+    Hex,
+    { readonly at: PinnedReader; readonly history: Promise<FeedHistory | null> }
+  >();
   readonly #prices = new Map<Hex, HourlyPrices>();
 
   constructor(settings: FeedSettings) {
@@ -38,29 +42,39 @@ export class PriceHistories {
     return this.#prices.get(asset);
   }
 
-  /** Reads an asset's new prices, and gives its change within a day in bps. Null if its feed is stale, and undefined if no feed fits. */
-  async readChange(
+  keepsRounds(feed: Hex | null): boolean {
+    return feed !== null && this.#histories.has(feed);
+  }
+
+  /** Reads an asset's new prices. Gives a day's change in bps for each of its feeds that keeps rounds, or null if that is stale. */
+  async readChanges(
     { asset, feeds, priceUsd }: PricedAsset,
     block: Block,
     at: PinnedReader,
-  ): Promise<number | null | undefined> {
-    for (const feed of new Set(feeds)) {
-      const history = await this.#read(feed, block, at);
+  ): Promise<(number | null)[]> {
+    const histories = await Promise.all([...new Set(feeds)].map((feed) => this.#readOnce(feed, block, at)));
+    this.#prices.delete(asset);
+
+    return histories.flatMap((history) => {
       const newest = history?.rounds.at(-1);
-      if (history === null || newest === undefined) continue;
+      if (history === null || newest === undefined) return [];
 
       const nowUsd = toPrice(newest.answer, history.decimals);
-      if (!(Math.abs(nowUsd / priceUsd - 1) <= TOLERANCE)) continue;
-
       const prices = this.#listPrices(history, hourOf(block.timestamp));
-      this.#prices.set(asset, prices);
+      if (Math.abs(nowUsd / priceUsd - 1) <= TOLERANCE) this.#prices.set(asset, prices);
 
       const dayAgoUsd = findDayAgoPrice(prices, Number(block.timestamp));
       return dayAgoUsd === null ? null : Math.round(100_00 * (nowUsd / dayAgoUsd - 1));
-    }
+    });
+  }
 
-    this.#prices.delete(asset);
-    return undefined;
+  /** Linked assets share a feed. */
+  #readOnce(feed: Hex, block: Block, at: PinnedReader): Promise<FeedHistory | null> {
+    const last = this.#readings.get(feed);
+    const history = last?.at === at ? last.history : this.#read(feed, block, at);
+    this.#readings.set(feed, { at, history });
+
+    return history;
   }
 
   async #read(feed: Hex, { timestamp: now }: Block, at: PinnedReader): Promise<FeedHistory | null> {
@@ -105,6 +119,31 @@ export class PriceHistories {
       pricesUsd: closes.map((close) => (close === null ? null : toPrice(close, decimals))),
     };
   }
+}
+
+/** What is known of an asset's last day, in bps. */
+export interface Changes {
+  readonly ofFeeds: readonly (number | null)[];
+  /** Of the pool's own price, since the oldest sample of that day. */
+  readonly ofPool: { readonly bps: number; readonly isFullDay: boolean } | null;
+}
+
+const CRASH_BPS = 10_00;
+
+/**
+ * The worst change counts, because a feed misses the depeg of a linked asset, and the pool's price may be stuck. The pool's
+ * price can always show a crash. It shows calm only over a full day, and not if all of the asset's feeds are stale.
+ */
+export function chooseChange({ ofFeeds, ofPool }: Changes): number | null {
+  const known = ofFeeds.filter((bps) => bps !== null);
+  const isStale = known.length === 0 && ofFeeds.length > 0;
+
+  if (ofPool !== null) {
+    const isMissedCrash = ofPool.bps <= -CRASH_BPS && Math.min(...known) > -CRASH_BPS;
+    if (isMissedCrash || (ofPool.isFullDay && !isStale)) known.push(ofPool.bps);
+  }
+
+  return known.length === 0 ? null : Math.min(...known);
 }
 
 /** Null while the feed is stale, because a price that stands still would pass for a calm day. */

@@ -36,7 +36,7 @@ export interface DashboardDeps extends Pick<ChainDeps, "log">, VisitorAccess {
 /** What only a member knows. */
 interface Scores {
   readonly readPast: () => ReadonlyMap<Hex, Past> | null;
-  readonly isScored: (pool: Hex, asset: Hex) => boolean;
+  readonly findFeed: (pool: Hex, asset: Hex) => Hex | undefined;
 }
 
 export interface Dashboard extends Background {
@@ -121,7 +121,7 @@ function followPool(
     config,
     prices,
     samples,
-    isScored: (asset: Hex) => scores?.isScored(pool, asset) === true,
+    findScoredFeed: (asset: Hex) => scores?.findFeed(pool, asset),
     findUsd: (asset: Hex) => priced.filter((one) => one.asset === asset).map(usdOf)[0] ?? NaN,
   };
   const totals = new MinuteReading(deps.clock, warn, (block, signal) =>

@@ -3,7 +3,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
 import { MONTH_HOURS } from "./prices.ts";
-import type { HourlyPrices } from "./prices.ts";
+import type { Changes, HourlyPrices } from "./prices.ts";
 
 interface Sample {
   /** Hours since 1970. */
@@ -32,11 +32,13 @@ export class PriceSamples {
     if (this.#find(hour) === undefined) this.#notes.put(new Map([[toSlot(hour), { ...sample, hour }]]));
   }
 
-  /** In bps; null without a sample of a day ago. */
-  findChange(asset: Hex, price: number, time: number): number | null {
-    const ratio = price / (this.#find(Math.floor(time / HOUR_S) - 24)?.prices[asset] ?? NaN);
+  findChange(asset: Hex, price: number, time: number): Changes["ofPool"] {
+    for (let hoursAgo = 24; hoursAgo >= 0; hoursAgo--) {
+      const ratio = price / (this.#find(Math.floor(time / HOUR_S) - hoursAgo)?.prices[asset] ?? NaN);
+      if (ratio > 0) return { bps: Math.round(100_00 * (ratio - 1)), isFullDay: hoursAgo === 24 };
+    }
 
-    return ratio > 0 ? Math.round(100_00 * (ratio - 1)) : null;
+    return null;
   }
 
   list(asset: Hex): HourlyPrices | undefined {

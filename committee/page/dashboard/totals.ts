@@ -6,6 +6,7 @@ import { ask } from "../../pool/gauge.ts";
 import type { Listing } from "../../pool/protocol.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { readSymbol } from "../../pool/symbols.ts";
+import { chooseChange } from "./prices.ts";
 import type { PriceHistories } from "./prices.ts";
 import type { PriceSamples } from "./samples.ts";
 import type { ReserveState, Totals } from "./types.ts";
@@ -14,8 +15,8 @@ export interface TotalsDeps {
   readonly config: PoolConfig;
   readonly prices: PriceHistories;
   readonly samples: PriceSamples;
-  /** Whether the node has the asset's prices already, because the committee scores them. */
-  readonly isScored: (asset: Hex) => boolean;
+  /** The feed by which the committee scores the asset's price, if it does. */
+  readonly findScoredFeed: (asset: Hex) => Hex | undefined;
   /** Where a pool counts in the asset that it lends, only the reading of its loans gives that asset's price. NaN until then. */
   readonly findUsd: (asset: Hex) => number;
 }
@@ -64,30 +65,28 @@ export async function readTotals(deps: TotalsDeps, block: Block, at: PinnedReade
 }
 
 async function readReserve(
-  { config, prices, samples, isScored }: TotalsDeps,
+  { config, prices, samples, findScoredFeed }: TotalsDeps,
   { asset, symbol, feed, ownPrice }: Listing & { readonly ownPrice: number },
   priceUsd: number,
   block: Block,
   at: PinnedReader,
 ): Promise<ReserveState> {
-  const feeds = [feed ?? [], config.assets[asset]?.feed ?? []].flat();
-  const [name, usage, byFeed] = await Promise.all([
+  const feeds = [findScoredFeed(asset), config.assets[asset]?.feed, feed].filter((one) => one != null);
+  const [name, usage, ofFeeds] = await Promise.all([
     symbol ?? readSymbol(asset, at),
     PROTOCOLS[config.protocol].readUsage?.(config.pool, asset, at).catch(passOverContractError),
-    isScored(asset) ? undefined : prices.readChange({ asset, feeds, priceUsd }, block, at),
+    prices.readChanges({ asset, feeds, priceUsd }, block, at),
   ]);
 
-  // A linked asset can fall to just the price of its base's feed, so the worse change counts.
-  const bySample = samples.findChange(asset, ownPrice, Number(block.timestamp));
-  const changeBps = byFeed === null ? null : orNull(Math.min(byFeed ?? Infinity, bySample ?? Infinity));
-
+  const ofPool = samples.findChange(asset, ownPrice, Number(block.timestamp));
   const toUsd = (tokens = NaN): number | null => (tokens === 0 ? 0 : orNull(Math.round(tokens * priceUsd)));
 
   return {
     asset,
     name: name ?? asset,
     priceUsd: orNull(priceUsd),
-    changeBps,
+    changeBps: priceUsd > 0 ? chooseChange({ ofFeeds, ofPool }) : null,
+    hasOwnPast: ofPool?.isFullDay === true || prices.keepsRounds(feed),
     suppliedUsd: toUsd(usage?.supplied),
     borrowedUsd: toUsd(usage?.borrowed),
     ltvBps: orNull(usage?.ltvBps),

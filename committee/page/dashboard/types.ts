@@ -44,8 +44,10 @@ export interface ReserveState {
   readonly name: string;
   /** The pool's own. */
   readonly priceUsd: number | null;
-  /** The change of the pool's price within a day, in the unit that the pool counts in. */
+  /** The worst change within a day, of the pool's price and of the feeds that the asset follows. */
   readonly changeBps: number | null;
+  /** Whether the pool's own price of a day ago is known. If not, a depeg before the node's start is not in the change. */
+  readonly hasOwnPast: boolean;
   readonly suppliedUsd: number | null;
   readonly borrowedUsd: number | null;
   /** Null too for an asset that backs no loans by design. */

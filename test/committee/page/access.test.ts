@@ -14,12 +14,20 @@ async function anAccess() {
     metrics: createMetrics("node"),
     pollMs: 1_000,
   };
-  const { rpc: visitors, loanShare } = openVisitorAccess(deps, node);
+  const { rpc: visitors, loanShare, openSlowRpc } = openVisitorAccess(deps, node);
 
   const ask = (rpc = visitors, account = 0): Promise<unknown> =>
     rpc.send("eth_getBalance", [account], NEVER).catch(String);
 
-  return { ...reading, provider: reading.providers[0]!, node, visitors, loans: loanShare!, ask };
+  return {
+    ...reading,
+    provider: reading.providers[0]!,
+    node,
+    visitors,
+    loans: loanShare!,
+    slow: openSlowRpc!(),
+    ask,
+  };
 }
 
 describe("The visitors' access to the chain", () => {
@@ -70,6 +78,17 @@ describe("The visitors' access to the chain", () => {
 
     expect([await ask(rpc), await ask()]).to.deep.equal(["0x1", "0x1"]);
     expect(clock.time).to.equal(1_000);
+  });
+
+  it("gives long work four requests a second, and none just after the jobs were limited", async () => {
+    const { provider, rpc, clock, slow, ask } = await anAccess();
+
+    for (let request = 0; request < 64; request++) await ask(slow);
+    expect([provider.count("eth_getBalance"), clock.time]).to.deep.equal([64, 1_000]);
+
+    provider.faults = () => (provider.count("eth_getBalance") === 65 ? LIMITED : null);
+    await ask(rpc);
+    expect(await ask(slow)).to.include("no endpoint to spare");
   });
 
   it("reads no loan for a while from an endpoint that has limited the jobs, but goes on reading what all see", async () => {
