@@ -14,7 +14,7 @@ import {Successor} from "./Successor.sol";
 /// until it takes over. It then stops every asset that either contract has disabled. Its record of each price is the higher of
 /// the two contracts' records, so a takeover never lowers one (D6).
 ///
-/// Trusts: the feeds at its creation, as every deleverager does, unless the predecessor has a sound record.
+/// Trusts: the predecessor's records. Where it has none, the first price that is noted counts, as in every deleverager.
 contract SuccessorDeleverager is Deleverager, Successor {
     bool private _hasTakenOver;
 
