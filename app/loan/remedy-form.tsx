@@ -177,6 +177,9 @@ interface ConfirmationProps extends Omit<FormProps, "opened"> {
   readonly sender: ReturnType<typeof useOwnerButton>;
 }
 
+/** The loans with a payment whose end this tab has not seen. It outlasts the form, which stops watching when it closes. */
+const unsettled = new Set<string>();
+
 function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: ConfirmationProps) {
   const { remedy, units } = payment;
   const current = { ...previewRemedy(loan, remedy, units, targetHealth), batch: planPayment(payment) };
@@ -186,8 +189,17 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
   if (!sender.isPending) shown.current = current;
   const { figures, warning, batch } = shown.current;
 
+  const key = payment.owner + payment.pool;
+  const dismiss = (): void => {
+    unsettled.delete(key);
+    onClose("");
+  };
+
   const pay = async (sending: Sending): Promise<void> => {
-    await sendPayment(payment, sending);
+    unsettled.add(key);
+    await sendPayment(payment, sending).finally(() => {
+      if (sending.signal?.aborted !== true) unsettled.delete(key);
+    });
 
     const isAll = remedy.kind === "repay" && units > BigInt(remedy.owed);
     onClose(
@@ -215,15 +227,20 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
       ) : (
         <p class="note">Connect the wallet of the loan's owner, or take the transactions from here.</p>
       )}
-      {sender.isPending && !sender.isBusy ? (
-        <p class="problem">
-          This payment may still go through. Reject or cancel it in your wallet before you make another.
-        </p>
+      {unsettled.has(key) && !sender.isBusy ? (
+        <>
+          <p class="problem">
+            An earlier payment may still go through. Check your wallet before you make another.
+          </p>
+          <button type="button" class="quiet" onClick={dismiss}>
+            I have checked my wallet
+          </button>
+        </>
       ) : (
         sender.button(batch.name, pay)
       )}
       <Status news={sender.news} />
-      <CopyBatch {...owner} batch={batch} />
+      {!unsettled.has(key) && <CopyBatch {...owner} batch={batch} />}
     </>
   );
 }

@@ -148,26 +148,29 @@ function findPrice(
 export const NOTABLE_DEBT = 0.01;
 const MONTH_S = 30 * 86_400;
 
-/** Whether so much debt rests on these assets, or is owed in them, that they matter to the pool. If that is unknown, they do. */
-export function isNotable(
-  assets: readonly { readonly address: Hex | undefined }[],
-  { overview }: Pick<PoolView, "overview">,
-): boolean {
-  const figures = overview?.loans.last;
-  if (figures == null || assets.length === 0) return assets.length > 0;
+type Assets = readonly { readonly address: Hex | undefined }[];
 
+/** Whether some dollars of these assets together are a notable share of the pool's debt. If that is unknown, they are. */
+function isNotable(
+  assets: Assets,
+  overview: PoolOverview | undefined,
+  weigh: (reserve: ReserveState) => number | null,
+): boolean {
   const stakes = assets.map(({ address }) => {
     const reserve = overview?.totals.last?.reserves.find(({ asset }) => asset === address);
-    return reserve === undefined
-      ? Infinity
-      : (reserve.borrowedUsd ?? Infinity) + (figures.collaterals[reserve.asset]?.backedUsd ?? 0);
+    return (reserve && overview?.loans.last && weigh(reserve)) ?? Infinity;
   });
 
-  return (
-    stakes.reduce((sum, usd) => sum + usd, (1 - figures.judgedShare) * figures.debtUsd) >=
-    NOTABLE_DEBT * figures.debtUsd
-  );
+  return stakes.reduce((sum, usd) => sum + usd, 0) > NOTABLE_DEBT * (overview?.loans.last?.debtUsd ?? 0);
 }
+
+/** A fall matters by the debt that the assets back. */
+export const backsMuch = (assets: Assets, { overview }: Pick<PoolView, "overview">): boolean =>
+  isNotable(assets, overview, ({ asset }) => overview?.loans.last?.collaterals[asset]?.backedUsd ?? 0);
+
+/** A depeg or a stop matters to lenders too. */
+export const holdsMuch = (assets: Assets, pool: Pick<PoolView, "overview">): boolean =>
+  backsMuch(assets, pool) || isNotable(assets, pool.overview, ({ suppliedUsd }) => suppliedUsd);
 
 /** Real pools keep retired assets closed for years. */
 const isSettled = (
@@ -176,4 +179,4 @@ const isSettled = (
   { timeline, now }: Sources,
 ): boolean =>
   now - (cause?.time ?? timeline?.completeSince ?? now) > MONTH_S &&
-  !isNotable([{ address: asset }], { overview });
+  !holdsMuch([{ address: asset }], { overview });

@@ -15,7 +15,7 @@ import {
   rateScore,
 } from "./levels.ts";
 import type { Level, Moment } from "./levels.ts";
-import { NOTABLE_DEBT, isNotable } from "./pools.ts";
+import { NOTABLE_DEBT, backsMuch, holdsMuch } from "./pools.ts";
 import type { AssetView, PoolView } from "./pools.ts";
 import { describeShare, nameSome } from "./words.ts";
 
@@ -76,7 +76,7 @@ function describeCalm(pool: PoolView): string[] {
 
   return trueOf([
     `No major collateral has fallen sharply in a day${isScored ? ", and the forecast risk is normal." : ". This node has no forecast."}`,
-    isNotable(linked, pool) &&
+    backsMuch(linked, pool) &&
       `For ${nameSome(linked)}, that goes by linked assets until this node has run for a day.`,
   ]);
 }
@@ -117,7 +117,7 @@ function describeAlerts(alerts: readonly AlertState[]): string {
 function findFalls(pool: PoolView): Finding[] {
   return (["danger", "caution"] as const).flatMap((level): Finding[] => {
     const fallen = pool.assets.filter((asset) => rateMove(asset) === level);
-    const matters = isNotable(fallen, pool);
+    const matters = backsMuch(fallen, pool);
     if (fallen.length === 0 || (level === "caution" && !matters)) return [];
 
     const falls = fallen.map(({ changeBps }) => -(changeBps ?? 0));
@@ -178,7 +178,7 @@ function findStrains(pool: PoolView): Finding[] {
   const { assets, overview } = pool;
   const notableUsd = NOTABLE_DEBT * (overview?.totals.last?.borrowedUsd ?? 0);
 
-  const depegged = assets.filter((asset) => hasLostPeg(asset) && rateMove(asset) !== "danger");
+  const depegged = assets.filter(hasLostPeg);
   const dry = assets.filter(
     ({ reserve }) =>
       (reserve?.borrowedUsd ?? 0) > Math.max(notableUsd, DRY_SHARE * (reserve?.suppliedUsd ?? Infinity)),
@@ -189,7 +189,7 @@ function findStrains(pool: PoolView): Finding[] {
   );
 
   const findings: Finding[] = [];
-  if (isNotable(depegged, pool))
+  if (holdsMuch(depegged, pool))
     findings.push([
       "danger",
       `The dollar peg of ${nameSome(depegged)} is broken.${describeBacked(depegged)}`,
@@ -199,7 +199,7 @@ function findStrains(pool: PoolView): Finding[] {
       "caution",
       `Nearly all ${nameSome(dry)} is lent out, so lenders may be unable to withdraw.`,
     ]);
-  if (isNotable(flagged, pool))
+  if (backsMuch(flagged, pool))
     findings.push(["caution", `The forecasts for ${nameSome(flagged)} rest on missing or unusual prices.`]);
 
   return findings;
@@ -216,7 +216,7 @@ function findScores(pool: PoolView, situation: Situation): Finding[] {
 
     const matters =
       isOfPool ||
-      isNotable(risky, pool) ||
+      backsMuch(risky, pool) ||
       markets.some((market) => market.kind !== "price" && isAtLevel(market));
     if (!matters && (level === "caution" || risky.length === 0)) return [];
 
@@ -273,9 +273,9 @@ function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
       figures.judgedShare < 1 - NOTABLE_DEBT &&
       `Only ${describeShare(figures.judgedShare)} of the debt could be judged.`,
     overview !== undefined &&
-      now - (overview.totals.last?.time ?? 0) >= OLD_READING_S &&
+      (overview.totals.hasFailed || now - (overview.totals.last?.time ?? 0) >= OLD_READING_S) &&
       "The pool's prices and totals could not be read.",
-    isNotable(unpriced, pool) && `The price change of ${nameSome(unpriced)} is unknown.`,
+    backsMuch(unpriced, pool) && `The price change of ${nameSome(unpriced)} is unknown.`,
     restrictions === null && "This node has not read which restrictions are in force.",
     tripwires?.uncheckedPools?.some((one) => one === address) === true &&
       "The pool's prices have not been checked yet.",

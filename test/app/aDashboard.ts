@@ -20,6 +20,7 @@ export interface Changes {
   /** Of WETH, which is the first market. */
   readonly market?: Partial<MarketState>;
   readonly reserve?: Partial<ReserveState>;
+  readonly haveTotalsFailed?: boolean;
   readonly scoreBps?: number;
   readonly scoreAge?: number;
   readonly loans?: Partial<LoanFigures & { time: number }> | null;
@@ -141,7 +142,10 @@ export function someAnswers(changes: Changes = {}): Answers {
   const pool = {
     pool: POOL,
     title: "Aave v3 pool",
-    totals: { last: { block: 1, time, suppliedUsd: 1e7, borrowedUsd: 3e6, reserves }, hasFailed: false },
+    totals: {
+      last: { block: 1, time, suppliedUsd: 1e7, borrowedUsd: 3e6, reserves },
+      hasFailed: changes.haveTotalsFailed ?? false,
+    },
     loans: { last: changes.loans === null ? null : loans, hasFailed: false },
   };
   const trend = { scoresBps: Array<number>(72).fill(3_00), dayAgoUsd: 2_000 };

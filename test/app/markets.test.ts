@@ -13,7 +13,7 @@ function judge(changes: Changes, isOutdated = false): Verdict {
   return judgePool(pool!, { ...state, now: state.block.time, isOutdated, isRecording: false });
 }
 
-const RETIRED = { loans: { collaterals: {} }, reserve: { borrowedUsd: 0 } };
+const RETIRED = { loans: { collaterals: {} }, reserve: { suppliedUsd: 0, borrowedUsd: 0 } };
 const OLD_FREEZE = { timeline: { restrictions: [aRestriction(0, { cause: null })] } };
 
 describe("The verdict on a pool", () => {
@@ -78,6 +78,19 @@ describe("The verdict on a pool", () => {
       "danger",
       /peg/,
     ],
+    [
+      "an old freeze holds only deposits",
+      { ...OLD_FREEZE, ...RETIRED, reserve: { borrowedUsd: 0 } },
+      "caution",
+      /frozen/,
+    ],
+    [
+      "an asset falls that is only owed",
+      { loans: RETIRED.loans, market: { priceUsd: 1_700 } },
+      "caution",
+      /fell/,
+    ],
+    ["the last reading of the prices failed", { haveTotalsFailed: true }, "unknown", /could not be read/],
     ["a feed is stuck", { state: aStuckFeed() }, "danger", /trades at USD\s1,700/],
     ["bad debt is new", { loans: { badDebtUsd: 9_000 } }, "danger", /USD 9,000 of debt is not covered/],
     ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],

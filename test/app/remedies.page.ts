@@ -29,8 +29,16 @@ describe("A loan in danger", () => {
       await page.evaluate("void (window.ethereum.request = () => new Promise(() => {}))");
       await payment.click();
 
-      await says(page, "This payment may still go through.", 20_000);
+      await says(page, "may still go through", 20_000);
       expect(await payment.count()).to.equal(0);
+
+      for (const name of ["Close", "Repay"]) await page.getByRole("button", { name, exact: true }).click();
+      await says(page, "may still go through");
+      expect(await payment.count()).to.equal(0);
+
+      for (const name of ["I have checked my wallet", "Repay"])
+        await page.getByRole("button", { name, exact: true }).click();
+      await payment.waitFor();
     });
   });
 

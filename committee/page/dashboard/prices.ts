@@ -131,19 +131,15 @@ export interface Changes {
 const CRASH_BPS = 10_00;
 
 /**
- * The worst change counts, because a feed misses the depeg of a linked asset, and the pool's price may be stuck. The pool's
- * price can always show a crash. It shows calm only over a full day, and not if all of the asset's feeds are stale.
+ * The worst change counts, because a feed misses the depeg of a linked asset, and the pool's price may be stuck. Anything but
+ * a crash is unknown while a feed is stale, or no source covers the full day.
  */
 export function chooseChange({ ofFeeds, ofPool }: Changes): number | null {
-  const known = ofFeeds.filter((bps) => bps !== null);
-  const isStale = known.length === 0 && ofFeeds.length > 0;
+  const ownBps = ofPool !== null && (ofPool.isFullDay || ofPool.bps < 0) ? ofPool.bps : Infinity;
+  const worstBps = Math.min(ownBps, ...ofFeeds.filter((bps) => bps !== null));
+  const isCovered = ofFeeds.length === 0 ? ofPool?.isFullDay === true : !ofFeeds.includes(null);
 
-  if (ofPool !== null) {
-    const isMissedCrash = ofPool.bps <= -CRASH_BPS && Math.min(...known) > -CRASH_BPS;
-    if (isMissedCrash || (ofPool.isFullDay && !isStale)) known.push(ofPool.bps);
-  }
-
-  return known.length === 0 ? null : Math.min(...known);
+  return isCovered || worstBps <= -CRASH_BPS ? worstBps : null;
 }
 
 /** Null while the feed is stale, because a price that stands still would pass for a calm day. */

@@ -78,7 +78,9 @@ async function readReserve(
     prices.readChanges({ asset, feeds, priceUsd }, block, at),
   ]);
 
-  const ofPool = samples.findChange(asset, ownPrice, Number(block.timestamp));
+  const sampled = samples.findChange(asset, ownPrice, Number(block.timestamp));
+  // A part of the day adds nothing where the pool's own feed has the whole of it.
+  const ofPool = sampled?.isFullDay === false && prices.keepsRounds(feed) ? null : sampled;
   const toUsd = (tokens = NaN): number | null => (tokens === 0 ? 0 : orNull(Math.round(tokens * priceUsd)));
 
   return {

@@ -3,6 +3,7 @@ import { Abi } from "../../lib/calls.ts";
 import { matchCalls } from "../controls.ts";
 import type { Controls } from "../controls.ts";
 import { cometAbi, settingsAbi } from "./abi.ts";
+import { FINE_PAUSE_EVENTS, readFinePauses } from "./fine-pauses.ts";
 
 const pauseAbi = new Abi(["function pause(bool, bool, bool, bool, bool)"]);
 
@@ -11,6 +12,7 @@ const FLAGS = ["paused", "transfer-off", "frozen", "liquidation-off"] as const;
 
 export const cometControls: Controls = {
   events: {
+    ...FINE_PAUSE_EVENTS,
     "PauseAction(bool supply, bool transfer, bool withdraw, bool absorb, bool)": (
       { supply, transfer, withdraw, absorb },
       pool,
@@ -42,8 +44,10 @@ export const cometControls: Controls = {
     const set = FLAGS.filter((_, place) => flags[place]);
     const isEndedBy = matchCalls(pauseAbi.at(pool).pause(false, false, false, false, false));
 
-    return set
+    const coarse = set
       .filter((setting) => setting !== "transfer-off" || !set.includes("frozen"))
       .map((setting) => ({ asset: pool, setting, isEndedBy }));
+
+    return [...coarse, ...(await readFinePauses(pool, at))];
   },
 };

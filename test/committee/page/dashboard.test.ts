@@ -40,7 +40,7 @@ function aDashboard(market: Market, options: NodeOptions = {}) {
 }
 
 describe("A day's change of a price", () => {
-  it("shows a crash whichever source has it, and calm only by a working feed or a full day of the pool's price", () => {
+  it("hides no fall that a source has, and shows calm only by working feeds or a full day of the pool's price", () => {
     const moves = [null, 5_00, 0, -7_00, -10_00, -30_00];
     const feedCases = [[], ...moves.flatMap((first) => moves.map((second) => [first, second]))];
     const poolCases = moves.flatMap((bps) =>
@@ -52,8 +52,10 @@ describe("A day's change of a price", () => {
       for (const ofPool of poolCases) {
         const change = chooseChange({ ofFeeds, ofPool });
         const hasCrashed = [...ofFeeds, ofPool?.bps].some(isCrash);
-        const hasEvidence =
-          ofFeeds.length === 0 ? ofPool?.isFullDay === true : ofFeeds.some((bps) => bps !== null);
+        const hasEvidence = ofFeeds.length === 0 ? ofPool?.isFullDay === true : !ofFeeds.includes(null);
+
+        for (const bps of [...ofFeeds, ofPool?.bps])
+          if (change !== null && bps != null && bps < 0) expect(change).to.be.at.most(bps);
 
         expect([isCrash(change), change !== null], JSON.stringify([ofFeeds, ofPool])).to.deep.equal([
           hasCrashed,
