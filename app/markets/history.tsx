@@ -102,10 +102,13 @@ export function History(props: Props) {
   );
 }
 
-/** The full hours of a period, and then its end. A recording begins with its first hour. */
+/** The full hours of a period, and then its end. A recording has only the hours that were played. */
 function listTimes({ state, player }: Shown, period: number): number[] {
   const end = state.block.time;
-  const first = Math.ceil(Math.max(end - period, player?.run.hours[0]?.hour ?? 0) / HOUR);
+  if (player !== null)
+    return player.run.hours.map(({ hour }) => hour).filter((hour) => hour >= end - period && hour <= end);
+
+  const first = Math.ceil((end - period) / HOUR);
 
   return [...Array.from({ length: Math.ceil(end / HOUR) - first }, (_, i) => (first + i) * HOUR), end];
 }

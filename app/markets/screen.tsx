@@ -51,12 +51,24 @@ function NodeMarkets(props: Props) {
   );
 }
 
+const HOUR = 3_600;
+const TREND_HOURS = 72;
+
+/** A run skips quiet hours, so each hour takes the last round before it. */
 function recallTrends({ run, at }: Player, markets: readonly MarketState[]): DashboardState {
+  const now = run.hours[at]?.hour ?? 0;
+
   const trends = markets.map(({ id }) => {
-    const { scoresBps, pricesUsd } = pastOf(id, run, at);
+    const { times, scoresBps, pricesUsd } = pastOf(id, run, at);
+    const findRound = (hoursAgo: number): number =>
+      times.findLastIndex((time) => time <= now - hoursAgo * HOUR);
+    const hourly = Array.from(
+      { length: TREND_HOURS },
+      (_, i) => scoresBps[findRound(TREND_HOURS - 1 - i)] ?? null,
+    );
 
     // On a run's first day, the change counts from its start.
-    return [id, { scoresBps: scoresBps.slice(-72), dayAgoUsd: pricesUsd.slice(-25)[0] ?? null }] as const;
+    return [id, { scoresBps: hourly, dayAgoUsd: pricesUsd[Math.max(0, findRound(24))] ?? null }] as const;
   });
 
   return { pools: [], trends: Object.fromEntries(trends) };

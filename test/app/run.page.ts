@@ -45,6 +45,24 @@ describe("The page of a run", () => {
     });
   });
 
+  it("gives a day's fall of a price under Markets, although the recording skips hours", () => {
+    const text = gunzipSync(readFileSync("docs/recordings/black-thursday.jsonl.gz")).toString().trim();
+    const lines = text.split("\n").map((line) => JSON.parse(line) as Line);
+    const hours = lines.filter((line) => line.kind === "hour");
+
+    const noon = Date.UTC(2020, 2, 12, 12) / 1_000;
+    const findPrice = (time: number): number => hours.find(({ hour }) => hour === time)!.prices.WETH;
+    const fall = (100 * (1 - findPrice(noon) / findPrice(noon - 86_400))).toFixed(1);
+
+    return visit({ shows: "run", routes: routesOf(() => lines), path: "markets" }, async (page) => {
+      await says(page, "Open an asset");
+      await page.getByRole("slider").fill(String(hours.findIndex(({ hour }) => hour === noon)));
+
+      await says(page, `−${fall} % in a day`);
+      await says(page, "The pool is in danger");
+    });
+  });
+
   it("ends a crisis with what the run says it saved and cost, and shows the pool's score", () => {
     const worth = { summary: "The cost is <b>USD 5</b>.", byTurnover: ["At 1 % a day it keeps 97 %."] };
     const lines = [...aCrisis(60), { kind: "end", result: { worth } } as const];
