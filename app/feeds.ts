@@ -162,11 +162,13 @@ export const askSoon = <T>(path: string, signal: AbortSignal): Promise<T> => ask
 const readPast: Feed["readPast"] = (marketId, signal) =>
   askSoon(`/api/history?market=${marketId}&days=30`, signal);
 
-/** The newest answer of a route that only one tab needs. */
-export function useRoute<Answer>(path: string): {
+interface RouteReading<Answer> {
   readonly answer: Answer | null;
   readonly trouble: string | null;
-} {
+}
+
+/** The newest answer of a route that only one tab needs. */
+export function useRoute<Answer>(path: string): RouteReading<Answer> {
   const [answer, setAnswer] = useState<Answer | null>(null);
   const { trouble, retry } = useReading(POLL_MS, (signal) => async () => {
     setAnswer(await askSoon<Answer>(path, signal));

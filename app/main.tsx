@@ -76,7 +76,10 @@ function Page(feed: Feed) {
   // The verdict of Markets sums up the alerts, whose details follow it.
   const isOverview = shownPage === "markets" && id === "";
   const alerts = (
-    <TripwireAlerts tripwires={feed.state?.tripwires} isBrief={place === "" && player === null} />
+    <TripwireAlerts
+      tripwires={feed.state?.tripwires}
+      isBrief={(place === "" || place === "record") && player === null}
+    />
   );
 
   const vote = shownPage === "vote" ? feed.state?.votes.find(({ marketId }) => marketId === id) : undefined;

@@ -274,7 +274,7 @@ function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
       `Only ${describeShare(figures.judgedShare)} of the debt could be judged.`,
     overview !== undefined &&
       (overview.totals.hasFailed || now - (overview.totals.last?.time ?? 0) >= OLD_READING_S) &&
-      "The pool's prices and totals could not be read.",
+      "This node has no current reading of the pool's prices and totals.",
     backsMuch(unpriced, pool) && `The price change of ${nameSome(unpriced)} is unknown.`,
     restrictions === null && "This node has not read which restrictions are in force.",
     tripwires?.uncheckedPools?.some((one) => one === address) === true &&

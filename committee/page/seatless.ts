@@ -1,4 +1,3 @@
-import { NO_FILE } from "../config/seatless.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import { openSqliteStore } from "../store/sqlite.ts";
@@ -39,7 +38,7 @@ export async function openSeatlessPage(
   const { openDashboard } = await import("./dashboard/routes.ts");
   const { openTimeline } = await import("./timeline/routes.ts");
 
-  const store = deps.store ?? openSqliteStore(NO_FILE);
+  const store = deps.store ?? openSqliteStore(":memory:");
   const dashboard = openDashboard({ ...deps, store });
   const timeline = openTimeline({
     ...deps,

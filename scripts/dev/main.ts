@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { artifacts } from "hardhat";
 import { messageOf } from "../../committee/lib/errors.ts";
+import type { DashboardState } from "../../committee/page/dashboard/types.ts";
 import { startChain } from "../demo/stage/chain.ts";
 import type { LocalChain } from "../demo/stage/chain.ts";
 import { addressOf } from "../deploy/plan.ts";
@@ -27,6 +28,7 @@ const USUAL_PORT = 8545;
 /** The chain begins so long ago, and quiet hours pass until now. */
 const QUIET_S = 10 * 86_400;
 const TICK_MS = 1_000;
+const PRELOAD_TRIES = 20;
 
 const PROPOSAL_FILE = "proposal.txt";
 const PROPOSAL = "# Raise the LTV of LINK\nLINK's LTV to 67 % if its score is below 30 %\n";
@@ -84,6 +86,7 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
   const serve = async (): Promise<never> => {
     await controls.awaitRound(time);
     await controls.reachHalfHour();
+    await preloadMarkets(pageUrl);
     await startServer({ port: ports.pagePort, pageUrl, rpcUrl: chain.httpUrl, controls });
 
     writeFileSync(PROPOSAL_FILE, PROPOSAL);
@@ -119,6 +122,18 @@ async function prepareChain(site: Site) {
   await openLoans(contracts, await chain.now());
   await openBook(chain, contracts, market);
   return { members, contracts, market, time: await openVotes(contracts, market) };
+}
+
+/** A node reads the pool at the first visit, and calls its risk unknown until it has. */
+async function preloadMarkets(pageUrl: string): Promise<void> {
+  await (await fetch(`${pageUrl}/api/timeline`)).text();
+
+  for (let tries = 0; tries < PRELOAD_TRIES; tries++) {
+    const { pools } = (await (await fetch(`${pageUrl}/api/dashboard`)).json()) as Partial<DashboardState>;
+    if (pools?.every(({ totals, loans }) => totals.last !== null && loans.last !== null)) return;
+
+    await delay(TICK_MS);
+  }
 }
 
 /** Rejects as soon as a node has crashed. */

@@ -90,7 +90,7 @@ describe("The verdict on a pool", () => {
       "caution",
       /fell/,
     ],
-    ["the last reading of the prices failed", { haveTotalsFailed: true }, "unknown", /could not be read/],
+    ["the last reading of the prices failed", { haveTotalsFailed: true }, "unknown", /no current reading/],
     ["a feed is stuck", { state: aStuckFeed() }, "danger", /trades at USD\s1,700/],
     ["bad debt is new", { loans: { badDebtUsd: 9_000 } }, "danger", /USD 9,000 of debt is not covered/],
     ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],

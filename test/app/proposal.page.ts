@@ -58,7 +58,7 @@ describe("A proposal, from its file to the market", function () {
       await page.locator("summary", { hasText: "Open votes" }).click();
       await sees("The loan's health would stay 1.06.");
       expect(await textOf(page)).to.match(
-        /The chance that its collateral falls by 6\.\d.%\s+\d\.\d.%\s+within one day/,
+        /The chance that its collateral falls by 6\.\d.%\s+(?:up to )?about \d+.%\s+within one day/,
       );
       await page.getByRole("link", { name: "Changes the LTV of WETH" }).click();
       await page.reload();

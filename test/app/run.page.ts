@@ -51,7 +51,7 @@ describe("The page of a run", () => {
     const hours = lines.filter((line) => line.kind === "hour");
 
     const noon = Date.UTC(2020, 2, 12, 12) / 1_000;
-    const findPrice = (time: number): number => hours.find(({ hour }) => hour === time)!.prices.WETH;
+    const findPrice = (time: number): number => hours.find(({ hour }) => hour === time)!.prices["WETH"]!;
     const fall = (100 * (1 - findPrice(noon) / findPrice(noon - 86_400))).toFixed(1);
 
     return visit({ shows: "run", routes: routesOf(() => lines), path: "markets" }, async (page) => {

@@ -3,7 +3,6 @@ import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Config, PoolConfig } from "../../config.ts";
-import { feedsSchema } from "../../config/sections.ts";
 import { messageOf } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -46,7 +45,7 @@ export interface Dashboard extends Background {
   };
 }
 
-const USUAL_FEEDS = feedsSchema.pick({ staleAfterSeconds: true, staleAfterSecondsOf: true }).parse({});
+const USUAL_FEEDS: FeedSettings = { staleAfterSeconds: 7_200, staleAfterSecondsOf: {} };
 const HEAD_MS = 15_000;
 const TREND_HOURS = 72;
 const HOUR_S = 3_600;
