@@ -32,6 +32,8 @@ export const AAVE = {
     "function removeEmergencyAdmin(address admin)",
   ]),
   PoolInstance: new Interface([
+    "function ADDRESSES_PROVIDER() view returns (address)",
+    "function getReservesList() view returns (address[])",
     "function getConfiguration(address asset) view returns (tuple(uint256 data))",
     "function getEModeCategoryCollateralBitmap(uint8 id) view returns (uint128)",
     "function getReserveData(address asset) view returns (tuple(uint256 configuration, uint128, uint128, uint128, uint128, uint128, uint40, uint16 id))",

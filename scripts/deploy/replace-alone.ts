@@ -22,7 +22,7 @@ export async function replaceAlone(
   const steps = await openSteps([
     ...listCreations(plan, [replacement]),
     ...listAppointments(plan, replacement, admin),
-    planDeleveragerTakeover(plan, replacement),
+    await planDeleveragerTakeover(plan, replacement),
   ]);
 
   say(`${description}\n`);

@@ -5,6 +5,7 @@ import { DeployError } from "./chain.ts";
 import { hashOf } from "./check-roles.ts";
 import { addressOf, callOf, openSteps, stepOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
+import { listReserves } from "./price-records.ts";
 import { HOOKS, LEDGERS, readSuccessor } from "./replaced.ts";
 import type { Replacement } from "./replaced.ts";
 import { findAdapter } from "./replacements.ts";
@@ -17,7 +18,8 @@ export interface Replacing extends PlannedDeployment {
 
 const CALL_GAS = 60_000;
 const PREPARE_GAS = 600_000;
-const DELEVERAGER_GAS = 3_000_000;
+/** Of a deleverager's takeover, for each reserve of the pool. */
+const RESERVE_GAS = 130_000;
 /** Of a takeover, for each policy that has been prepared. */
 const POLICY_GAS: Readonly<Record<string, number>> = {
   PauseGuardian: 150_000,
@@ -91,10 +93,11 @@ function planTakeover(
   };
 }
 
-export function planDeleveragerTakeover(plan: Plan, replacement: Replacement): Step {
+export async function planDeleveragerTakeover(plan: Plan, replacement: Replacement): Promise<Step> {
+  const reserves = await listReserves(plan, replacement.replaced["Deleverager"] ?? ZeroAddress);
   const call = callOf(plan.at("SuccessorDeleverager", findAddress(plan, "Deleverager")), "takeOver", []);
 
-  return planTakeover(plan, replacement, "Deleverager", call, DELEVERAGER_GAS);
+  return planTakeover(plan, replacement, "Deleverager", call, 2 * CALL_GAS + RESERVE_GAS * reserves.length);
 }
 
 function listLedgerTakeover(
@@ -225,7 +228,7 @@ export async function listTakeover(
   replacement: Replacement,
 ): Promise<readonly Step[]> {
   if ("Deleverager" in replacement.replaced)
-    return openSteps([planDeleveragerTakeover(replacing.plan, replacement)]);
+    return openSteps([await planDeleveragerTakeover(replacing.plan, replacement)]);
   if ("SkillLedger" in replacement.replaced) return openSteps(listLedgerTakeover(replacing, replacement));
 
   return openSteps(await listHookTakeover(standing, replacing, replacement));

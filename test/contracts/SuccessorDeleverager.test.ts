@@ -1,11 +1,15 @@
 import { expect } from "chai";
 import { MaxUint256, ZeroHash, id as hashOfText } from "ethers";
 import { network } from "hardhat";
+import { Plan } from "../../scripts/deploy/plan.ts";
+import { checkPriceRecords } from "../../scripts/deploy/price-records.ts";
 import released from "../../scripts/deploy/released.json" with { type: "json" };
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
+
+const plan = new Plan(ethers.provider, "test");
 
 type World = Awaited<ReturnType<typeof deployDeleverager>>;
 
@@ -121,9 +125,37 @@ describe("SuccessorDeleverager", () => {
 
         const { taken } = await next!.quote(borrower, tokens.WETH, tokens.USDC, MaxUint256);
         expect(taken > 0n, order.join()).to.equal(isBlind);
+
+        const doubts = await checkPriceRecords(plan, next!, true);
+        expect(doubts.length, order.join()).to.equal(isBlind ? 1 : 0);
       }
     });
   }
+
+  it("has a record from a broken feed reported by check, until a call of protect has raised it", async () => {
+    const world = await aLoanUnder("0.5.0");
+    await world.setPrice("LINK", 0.0001);
+    const next = await createSuccessor(world);
+
+    await world.setPrice("LINK", 4);
+    expect((await checkPriceRecords(plan, next, false)).join()).to.contain(
+      "is 0.0001, and the pool's price is 4.0",
+    );
+
+    await next.connect(world.keeper).protect({ ...world.terms, collaterals: [world.tokens.LINK] }, []);
+    expect(await checkPriceRecords(plan, next, false)).to.deep.equal([]);
+  });
+
+  it("has a missing record reported by check once its asset is back in use", async () => {
+    const world = await aLoanUnder("0.5.0");
+    await world.deleverager.disable(world.tokens.LINK);
+    const next = await createSuccessor(world);
+    await next.takeOver();
+    expect(await checkPriceRecords(plan, next, true)).to.deep.equal([]);
+
+    await next.setPolicy(world.tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+    expect((await checkPriceRecords(plan, next, true)).join()).to.contain(`${world.tokens.LINK} is missing`);
+  });
 
   async function takeOverInAnIncident(world: World): ReturnType<typeof createSuccessor> {
     const next = await createSuccessor(world);
