@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { toBeHex } from "ethers";
 import type { Page } from "playwright-core";
 import type { PageInput } from "../../committee/page/listener.ts";
 import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers } from "./aDashboard.ts";
@@ -114,6 +115,44 @@ describe("The tab Markets", () => {
       await page.getByText("As a table").click();
       await says(page, "USD 2,100.00");
     });
+  });
+
+  it("asks for the chosen asset's actions, and offers the same as a download", () =>
+    visit({ path: "markets", routes: createRoutes({}) }, async (page) => {
+      const filter = `asset=${toBeHex(2, 20)}`;
+      const asking = page.waitForRequest((request) => request.url().endsWith(filter));
+
+      await page.getByLabel("Show").selectOption({ label: "TOKEN-1" });
+
+      expect((await asking).url()).to.contain("/api/timeline?");
+      expect(await page.getByText("Download as CSV").getAttribute("href")).to.equal(
+        `/api/timeline.csv?${filter}`,
+      );
+    }));
+
+  it("draws a month with an action in every hour without an element for each", () => {
+    const entries = Array.from({ length: 720 }, (_, hour) =>
+      anEntry(hour * HOUR, { kind: "ltv", ltv: { fromBps: 80_00 + hour, toBps: 79_99 + hour } }),
+    );
+
+    return visit(
+      { path: "markets", routes: createRoutes({ markets: 30, timeline: { entries } }) },
+      async (page) => {
+        await page.getByRole("link", { name: "WETH" }).click();
+        await page.locator(".u-over").last().waitFor();
+
+        const session = await page.context().newCDPSession(page);
+        await session.send("Performance.enable", { timeDomain: "threadTicks" });
+        await page.getByRole("button", { name: "Month" }).click();
+        await page.locator(".u-over").last().hover();
+        await page.locator(".marks").getByText("Froze WETH.").first().waitFor();
+
+        const { metrics } = await session.send("Performance.getMetrics");
+        const seconds = metrics.find(({ name }) => name === "TaskDuration")!.value;
+        process.stdout.write(`The month took ${Math.round(1_000 * seconds)} ms of the browser's CPU time.\n`);
+        expect(await page.locator("main *").count()).to.be.below(entries.length);
+      },
+    );
   });
 
   it("lays out only the newest of a year's actions beside 30 markets", () => {
