@@ -15,7 +15,7 @@ export interface CheckInput extends Omit<MarketInput, "market"> {
   readonly proposers: readonly string[];
   readonly fromBlock: number;
   readonly rpc: Pick<Rpc, "send">;
-  readonly replacing?: { readonly plan?: Plan; readonly replacements: readonly Replacement[] } | null;
+  readonly replacing?: { readonly replacements: readonly Replacement[] } | null;
   /** They take their roles from the adapters that were replaced. */
   readonly revocations?: readonly Step[];
 }

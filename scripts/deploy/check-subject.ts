@@ -8,6 +8,7 @@ import { openGate } from "./gate.ts";
 import { readNetworkParameters } from "./network-parameters.ts";
 import { openDeployment } from "./open.ts";
 import { ParametersError, horizonProblem } from "./parameters.ts";
+import { listRecordNotices } from "./price-records.ts";
 
 interface PlannedSubject {
   readonly findDifferences: () => AsyncIterable<Finding>;
@@ -33,10 +34,13 @@ function readSubject(file: string, url: string, from: string | undefined) {
   if (isDeleveragerAlone(file)) {
     const plan = async (): Promise<PlannedSubject> => {
       const alone = await openAlone(file, url);
-      return { findDifferences: () => checkAlone(alone), listNotices: () => Promise.resolve([]) };
+      return {
+        findDifferences: () => checkAlone(alone),
+        listNotices: () => listRecordNotices(alone.plan, alone.replacing?.plan),
+      };
     };
 
-    return { plan, dependsOnVotes: false };
+    return { plan, dependsOnVotes: true };
   }
 
   const reviewed = readNetworkParameters(file);
@@ -53,6 +57,7 @@ function readSubject(file: string, url: string, from: string | undefined) {
       listNotices: async () => [
         ...deployment.notices,
         ...(await deployment.listGateNotices()),
+        ...(await listRecordNotices(deployment.plan, deployment.replacing?.plan)),
         ...((await input.protocol.listNotices?.()) ?? []),
       ],
       hasLoweredValues: deployment.notices.length > 0,

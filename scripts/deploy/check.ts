@@ -15,7 +15,6 @@ import type { CheckInput } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
 import type { KnownFault } from "./known-faults.ts";
 import { addressOf, openSteps } from "./plan.ts";
-import { PRICE_RECORDS, findRecordCheck } from "./price-records.ts";
 import type { EventsOf } from "./protocol.ts";
 import type { Replacement } from "./replaced.ts";
 
@@ -174,7 +173,6 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
   const events: EventsOf = (...query) => eventsOf(input, ...query);
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
-  const checkRecords = await findRecordCheck(plan, input.replacing?.plan);
   const parts: readonly Part[] = [
     ...plan.contracts.flatMap(({ id, address, artifact }) => {
       const holders = roles[id];
@@ -207,7 +205,6 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
     ...(deleverager === null
       ? []
       : [["policies of the deleverager", () => deleverager.differences(events)] as const]),
-    ...(checkRecords === null ? [] : [[PRICE_RECORDS, checkRecords] as const]),
     ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
     ...(canceller === null ? [] : [[GATE_PART, canceller.differences] as const]),
   ];

@@ -16,7 +16,6 @@ import { ensureCreate2Factory } from "./create2-factory.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import { ParametersError, parseWith } from "./parameters.ts";
 import { Plan, addressOf, carryOut, openSteps } from "./plan.ts";
-import { PRICE_RECORDS, findRecordCheck } from "./price-records.ts";
 import { explainWith, readRecord, writeRecord } from "./record.ts";
 import { readStandingContracts } from "./replaced.ts";
 import type { Replacement } from "./replaced.ts";
@@ -215,9 +214,6 @@ export async function* checkAlone(deployment: AloneDeployment): AsyncGenerator<F
     };
   yield { what: "roles of Deleverager", differences: await answered(compareRoles) };
   yield { what: "assets of the deleverager", differences: await answered(listDisabled) };
-
-  const checkRecords = await findRecordCheck(plan, deployment.replacing?.plan);
-  if (checkRecords !== null) yield { what: PRICE_RECORDS, differences: await answered(checkRecords) };
   if (deployment.replacing !== null)
     yield { what: "replacements", differences: [describeOpenReplacement(deployment.replacing.replacement)] };
 }

@@ -1,5 +1,5 @@
 // A deleverager tells dust by the highest price that it has recorded. A successor that noted a broken price first has no sound one.
-import { formatUnits, isError } from "ethers";
+import { formatUnits } from "ethers";
 import { decodeConfiguration } from "../../committee/pool/aave/abi.ts";
 import type {
   AaveOracle,
@@ -8,6 +8,8 @@ import type {
   SuccessorDeleverager,
 } from "../../types/ethers-contracts/index.ts";
 import { AAVE } from "./aave-roles.ts";
+import { orNull } from "./listings.ts";
+import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 
 interface PriceRecord {
@@ -16,44 +18,29 @@ interface PriceRecord {
   /** Null if the pool's oracle reverts. */
   readonly price: bigint | null;
   readonly isStopped: boolean;
-  /** False for a reserve that may be frozen for good. */
-  readonly isInIncident: boolean;
 }
-
-export const PRICE_RECORDS = "price records of the new deleverager";
 
 /** A record and a price agree within this factor, as in Dust.sol. */
 const AGREEMENT = 2n;
 
-function describeDoubt({ asset, recorded, price, isStopped, isInIncident }: PriceRecord): string[] {
-  const record = `the record of ${asset} is ${recorded === 0n ? "missing" : formatUnits(recorded, 8)}`;
+/** A stopped asset's price is in doubt itself, so it never confirms a record. */
+function describeDoubt(successor: string, { asset, recorded, price, isStopped }: PriceRecord): string[] {
+  const value = recorded === 0n ? "missing" : formatUnits(recorded, 8);
+  const record = `The price record of ${asset} in the deleverager ${successor} is ${value}`;
 
   // Without a record, next to nothing of a stopped asset is dust.
   if (isStopped && recorded === 0n) return [];
-  if (price === null) return [`${record}, and the pool gives no price to compare it with`];
-
-  if (recorded === 0n || price > AGREEMENT * recorded)
+  if (isStopped || price === null)
     return [
-      `${record}, and the pool's price is ${formatUnits(price, 8)}: if that price is right, name the asset in a call of ` +
-        `protect${isStopped ? " as soon as it is back in use" : ""}`,
+      `${record}, and the pool's price cannot confirm it. If the asset trades far higher, sound loans' collateral can be ` +
+        "sold: disable every other asset there until the record is raised.",
     ];
 
-  if (isInIncident && recorded <= AGREEMENT * price)
-    return [
-      `${record}, close to the pool's price of this stopped asset: if it trades far higher, disable every asset on the new ` +
-        "deleverager until the feed is mended",
-    ];
-
-  return [];
-}
-
-async function readPrice(oracle: AaveOracle, asset: string): Promise<bigint | null> {
-  try {
-    return await oracle.getAssetPrice(asset);
-  } catch (error) {
-    if (isError(error, "CALL_EXCEPTION")) return null;
-    throw error;
-  }
+  if (recorded > 0n && price <= AGREEMENT * recorded) return [];
+  return [
+    `${record}, which is too low for the pool's price. If that price is right, raise the record as "Replace a contract" in ` +
+      "deployments/README.md says.",
+  ];
 }
 
 export async function listReserves(plan: Plan, deleverager: string): Promise<readonly string[]> {
@@ -62,7 +49,7 @@ export async function listReserves(plan: Plan, deleverager: string): Promise<rea
   return plan.connect<PoolInstance>(pool, AAVE.PoolInstance).getReservesList();
 }
 
-/** A sentence for each reserve whose record may be a broken price, or could become one. */
+/** A sentence for each reserve whose record, as it is after the takeover, may be a broken price or could become one. */
 export async function checkPriceRecords(
   plan: Plan,
   successor: SuccessorDeleverager,
@@ -78,36 +65,37 @@ export async function checkPriceRecords(
 
   const doubts: string[] = [];
   for (const asset of await pool.getReservesList()) {
-    const [recorded, price, [configuration], ...disables] = await Promise.all([
+    const [own, former, price, [configuration], ...disables] = await Promise.all([
       successor.highestPriceOf(asset),
-      readPrice(oracle, asset),
+      // Release 0.5.0 has no records.
+      orNull(live.highestPriceOf(asset)),
+      orNull(oracle.getAssetPrice(asset)),
       pool.getConfiguration(asset),
       successor.isDisabled(asset),
       live.isDisabled(asset),
     ]);
     const { frozen, paused } = decodeConfiguration(configuration);
 
-    const isDisabled = disables.includes(true);
-    const isStopped = isDisabled || frozen + paused > 0n;
-    const isInIncident = hasTakenOver ? isDisabled : isStopped;
-    doubts.push(...describeDoubt({ asset, recorded, price, isStopped, isInIncident }));
+    const recorded = former !== null && former > own ? former : own;
+    const isStopped = disables.includes(true) || frozen + paused > 0n;
+    doubts.push(...describeDoubt(addressOf(successor), { asset, recorded, price, isStopped }));
   }
 
   return doubts;
 }
 
-/** The comparison of the newest successor that exists; null if the deleverager was never replaced. */
-export async function findRecordCheck(
+/** The same of a deployment's newest successor that exists. */
+export async function listRecordNotices(
   standing: Plan,
   replacing: Plan | undefined,
-): Promise<(() => Promise<readonly string[]>) | null> {
+): Promise<readonly string[]> {
   const [next, live] = [replacing, standing].map(
     (plan) =>
       plan?.contracts.find(({ artifact }) => artifact.contractName === "SuccessorDeleverager")?.address,
   );
 
   const address = next !== undefined && (await standing.provider.getCode(next)) !== "0x" ? next : live;
-  if (address === undefined) return null;
+  if (address === undefined) return [];
 
-  return () => checkPriceRecords(standing, standing.at("SuccessorDeleverager", address), address === live);
+  return checkPriceRecords(standing, standing.at("SuccessorDeleverager", address), address === live);
 }

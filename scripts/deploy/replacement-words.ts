@@ -22,8 +22,8 @@ const DELEVERAGER = {
   name: "deleverager",
   effect:
     "The old deleverager stops repaying, so a loan is unprotected until its borrower opts in to the new one. Policies and " +
-    "disabled assets carry over. Each keeper's operator must enter the new address. Before the takeover, the command " +
-    "`check` must find no doubt about the new contract's price records.",
+    "disabled assets carry over. Each keeper's operator must enter the new address. Before the takeover, compare each " +
+    "price record that the command `check` prints with the market.",
 };
 
 /** `description` is Markdown whose first line is the title. */

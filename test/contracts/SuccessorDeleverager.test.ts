@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { MaxUint256, ZeroHash, id as hashOfText } from "ethers";
+import { BrowserProvider, MaxUint256, ZeroHash, id as hashOfText } from "ethers";
 import { network } from "hardhat";
 import { Plan } from "../../scripts/deploy/plan.ts";
 import { checkPriceRecords } from "../../scripts/deploy/price-records.ts";
@@ -9,7 +9,7 @@ import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
 
-const plan = new Plan(ethers.provider, "test");
+const plan = new Plan(new BrowserProvider(connection.provider, undefined, { cacheTimeout: -1 }), "test");
 
 type World = Awaited<ReturnType<typeof deployDeleverager>>;
 
@@ -127,7 +127,7 @@ describe("SuccessorDeleverager", () => {
         expect(taken > 0n, order.join()).to.equal(isBlind);
 
         const doubts = await checkPriceRecords(plan, next!, true);
-        expect(doubts.length, order.join()).to.equal(isBlind ? 1 : 0);
+        expect(doubts.join().includes("is 0.0001,"), order.join()).to.equal(isBlind);
       }
     });
   }
@@ -138,13 +138,31 @@ describe("SuccessorDeleverager", () => {
     const next = await createSuccessor(world);
 
     await world.setPrice("LINK", 4);
-    expect((await checkPriceRecords(plan, next, false)).join()).to.contain(
-      "is 0.0001, and the pool's price is 4.0",
-    );
+    expect((await checkPriceRecords(plan, next, false)).join()).to.contain("is 0.0001, which is too low");
 
     await next.connect(world.keeper).protect({ ...world.terms, collaterals: [world.tokens.LINK] }, []);
     expect(await checkPriceRecords(plan, next, false)).to.deep.equal([]);
   });
+
+  for (const stop of ["disabled", "frozen"]) {
+    it(`has an inherited broken record of a ${stop} asset reported before and after the takeover, whatever its feed says`, async () => {
+      const world = await aLoanUnder("0.6.0");
+      const { LINK } = world.tokens;
+      await world.setPrice("LINK", 0.0001);
+      await world.deleverager.setPolicy(LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+      await (stop === "frozen"
+        ? world.aave.configurator.setReserveFreeze(LINK, true)
+        : world.deleverager.disable(LINK));
+
+      const next = await createSuccessor(world);
+      await world.setPrice("LINK", 0.00004);
+      const early = await checkPriceRecords(plan, next, false);
+      await next.takeOver();
+
+      expect(early.join()).to.contain(LINK).and.contain("is 0.0001, and the pool's price cannot confirm it");
+      expect(await checkPriceRecords(plan, next, true)).to.deep.equal(early);
+    });
+  }
 
   it("has a missing record reported by check once its asset is back in use", async () => {
     const world = await aLoanUnder("0.5.0");
@@ -154,7 +172,7 @@ describe("SuccessorDeleverager", () => {
     expect(await checkPriceRecords(plan, next, true)).to.deep.equal([]);
 
     await next.setPolicy(world.tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
-    expect((await checkPriceRecords(plan, next, true)).join()).to.contain(`${world.tokens.LINK} is missing`);
+    expect((await checkPriceRecords(plan, next, true)).join()).to.contain("is missing");
   });
 
   async function takeOverInAnIncident(world: World): ReturnType<typeof createSuccessor> {

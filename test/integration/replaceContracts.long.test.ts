@@ -175,20 +175,18 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
       expect(await alone.deploy("deployer")).to.contain("every call goes through");
       await eventually("a sound keeper", async () => /"successor",\s*"ok":\s*true/.test(await readHealth()));
 
-      expect(await readRefusal(alone.check()))
-        .to.contain("price records")
-        .and.not.contain("the record of");
+      expect(await readRefusal(alone.check())).not.to.contain("price record");
 
       await former.disable(assets[1]!);
-      expect(await readRefusal(alone.check())).to.contain("if it trades far higher");
+      expect(await readRefusal(alone.check())).to.contain("If the asset trades far higher");
       await executeProposal();
       await alone.deploy("deployer");
       const next = await ethers.getContractAt("Deleverager", readAddress("Deleverager"));
       expect(await Promise.all(assets.map((asset) => next.isDisabled(asset)))).to.deep.equal([false, true]);
       expect(await Promise.all(assets.map((asset) => former.isDisabled(asset)))).to.deep.equal([true, true]);
       expect(await readRefusal(alone.check()))
-        .to.contain("2 of 4 differ")
-        .and.contain(`the record of ${assets[1]!} is`)
+        .to.contain("1 of 3 differ")
+        .and.contain(`The price record of ${assets[1]!}`)
         .and.not.contain("FAULT");
 
       await networkHelpers.time.increase(60);
