@@ -50,6 +50,10 @@ interface FormProps extends RemediesView {
   readonly onClose: (news: string) => void;
 }
 
+const INTERRUPTED =
+  "A payment was interrupted. What your wallet has already may still go through, but this page sends no further step, and " +
+  "an approval alone pays nothing. Check your wallet before you pay again.";
+
 /** While the remedy is not offered, for example because the node is busy, the form keeps its amount and the sending waits. */
 export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
   const { pool, loan, targetHealth, offered, refusals } = view;
@@ -68,7 +72,7 @@ export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
     <FormPanel
       title={REMEDY_NAMES[opened.kind]}
       onClose={() => {
-        onClose("");
+        onClose(sender.isPending ? INTERRUPTED : "");
       }}
     >
       <fieldset disabled={sender.isPending}>
@@ -227,11 +231,11 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
       ) : (
         <p class="note">Connect the wallet of the loan's owner, or take the transactions from here.</p>
       )}
-      {unsettled.has(key) && !sender.isBusy ? (
+      {sender.isPending && !sender.isBusy ? (
+        <p class="note">Keep this form open until the last step is confirmed.</p>
+      ) : unsettled.has(key) && !sender.isPending ? (
         <>
-          <p class="problem">
-            An earlier payment may still go through. Check your wallet before you make another.
-          </p>
+          <p class="problem">{INTERRUPTED}</p>
           <button type="button" class="quiet" onClick={dismiss}>
             I have checked my wallet
           </button>

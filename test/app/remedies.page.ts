@@ -29,11 +29,14 @@ describe("A loan in danger", () => {
       await page.evaluate("void (window.ethereum.request = () => new Promise(() => {}))");
       await payment.click();
 
-      await says(page, "may still go through", 20_000);
+      await says(page, "Keep this form open", 20_000);
       expect(await payment.count()).to.equal(0);
+      expect(await page.getByText("I have checked my wallet").count()).to.equal(0);
 
-      for (const name of ["Close", "Repay"]) await page.getByRole("button", { name, exact: true }).click();
-      await says(page, "may still go through");
+      for (const name of ["Close", "Repay"]) {
+        await page.getByRole("button", { name, exact: true }).click();
+        await says(page, "an approval alone pays nothing");
+      }
       expect(await payment.count()).to.equal(0);
 
       for (const name of ["I have checked my wallet", "Repay"])
