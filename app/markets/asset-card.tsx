@@ -2,7 +2,15 @@ import type { MarketState } from "../../committee/page/types.ts";
 import { AssetMark } from "../asset-mark.tsx";
 import { currentScoreOf, levelOf } from "../at-risk.ts";
 import { exactly, percent, price, shortUsd, span } from "../format.ts";
-import { findCautionBps, hasAlert, nameStop, rateAsset, rateMove, rateScore } from "./levels.ts";
+import {
+  findCautionBps,
+  hasAlert,
+  isChangeKnown,
+  nameStop,
+  rateAsset,
+  rateMove,
+  rateScore,
+} from "./levels.ts";
 import type { Moment } from "./levels.ts";
 import type { AssetView, PoolView } from "./pools.ts";
 import { formatChance, nameRisk } from "./words.ts";
@@ -43,7 +51,9 @@ export function Price(asset: AssetView) {
     <p class="price">
       {priceUsd === null ? "price unknown" : price(priceUsd)}
       <b class={rateMove(asset)}>
-        {changeBps === null ? "change unknown" : `${sign}${exactly(Math.abs(changeBps))} in a day`}
+        {changeBps === null
+          ? "change unknown"
+          : `${sign}${exactly(Math.abs(changeBps))} ${isChangeKnown(asset) ? "in a day" : "or worse"}`}
       </b>
     </p>
   );

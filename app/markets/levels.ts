@@ -39,7 +39,8 @@ export const isStablecoin = ({ name }: AssetView): boolean =>
 export const hasLostPeg = (asset: AssetView): boolean =>
   isStablecoin(asset) && (asset.priceUsd ?? 1) <= 1 - CRASH_BPS.stablecoin / 100_00;
 
-export function rateMove(asset: AssetView): Level {
+/** By what has been seen, even if a source is missing. */
+export function rateFall(asset: AssetView): Level {
   const { changeBps } = asset;
   if (changeBps === null) return "unknown";
 
@@ -48,6 +49,12 @@ export function rateMove(asset: AssetView): Level {
 
   return -changeBps >= crashBps / 2 ? "caution" : "calm";
 }
+
+export const isChangeKnown = ({ changeBps, reserve }: AssetView): boolean =>
+  reserve?.isChangeComplete ?? changeBps !== null;
+
+export const rateMove = (asset: AssetView): Level =>
+  isChangeKnown(asset) || rateFall(asset) === "danger" ? rateFall(asset) : "unknown";
 
 /** Lower limits are everyday work. Anything else stops something that users could do. */
 export const isStop = ({ kind }: Restriction): boolean => kind !== "lowered-ltv" && kind !== "lowered-cap";

@@ -7,11 +7,12 @@ import { percent, price, span, usd, withNames } from "../format.ts";
 import {
   compareLevels,
   hasLostPeg,
+  isChangeKnown,
   isStablecoin,
   isStop,
   listOpenAlerts,
   nameStop,
-  rateMove,
+  rateFall,
   rateScore,
 } from "./levels.ts";
 import type { Level, Moment } from "./levels.ts";
@@ -114,10 +115,14 @@ function describeAlerts(alerts: readonly AlertState[]): string {
   return `The pool values ${name ?? ""} at ${price(prices.poolUsd)}, but ${reference} ${price(prices.referenceUsd)}.${more}`;
 }
 
+/** A stablecoin's fall hurts its lenders too, even if it backs no debt. */
+const isPriceVital = (assets: readonly AssetView[], pool: PoolView): boolean =>
+  backsMuch(assets, pool) || holdsMuch(assets.filter(isStablecoin), pool);
+
 function findFalls(pool: PoolView): Finding[] {
   return (["danger", "caution"] as const).flatMap((level): Finding[] => {
-    const fallen = pool.assets.filter((asset) => rateMove(asset) === level);
-    const matters = backsMuch(fallen, pool);
+    const fallen = pool.assets.filter((asset) => rateFall(asset) === level);
+    const matters = isPriceVital(fallen, pool);
     if (fallen.length === 0 || (level === "caution" && !matters)) return [];
 
     const falls = fallen.map(({ changeBps }) => -(changeBps ?? 0));
@@ -192,7 +197,7 @@ function findStrains(pool: PoolView): Finding[] {
   if (holdsMuch(depegged, pool))
     findings.push([
       "danger",
-      `The dollar peg of ${nameSome(depegged)} is broken.${describeBacked(depegged)}`,
+      `The dollar peg of ${nameSome(depegged)} is broken.${depegged.every((asset) => rateFall(asset) === "danger") ? "" : describeBacked(depegged)}`,
     ]);
   if (dry.length > 0)
     findings.push([
@@ -262,7 +267,7 @@ function findSilence(markets: readonly MarketState[], situation: Situation): Fin
 function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
   const { address, overview, assets, restrictions } = pool;
   const figures = overview?.loans.last;
-  const unpriced = assets.filter(({ changeBps }) => changeBps === null);
+  const unpriced = assets.filter((asset) => !isChangeKnown(asset));
 
   const gaps = [
     figures == null && "This node has not read the pool's loans.",
@@ -275,7 +280,7 @@ function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
     overview !== undefined &&
       (overview.totals.hasFailed || now - (overview.totals.last?.time ?? 0) >= OLD_READING_S) &&
       "This node has no current reading of the pool's prices and totals.",
-    backsMuch(unpriced, pool) && `The price change of ${nameSome(unpriced)} is unknown.`,
+    isPriceVital(unpriced, pool) && `The price change of ${nameSome(unpriced)} is unknown.`,
     restrictions === null && "This node has not read which restrictions are in force.",
     tripwires?.uncheckedPools?.some((one) => one === address) === true &&
       "The pool's prices have not been checked yet.",

@@ -117,6 +117,7 @@ export function someAnswers(changes: Changes = {}): Answers {
     asset: asset!,
     name,
     priceUsd,
+    isChangeComplete: priceUsd !== null,
     changeBps: priceUsd && Math.round(100_00 * (priceUsd / 2_000 - 1)),
     ...(i === 0 && changes.reserve),
   }));

@@ -3,6 +3,7 @@ import { listLtvs } from "../../app/markets/ltvs.ts";
 import { listPools } from "../../app/markets/pools.ts";
 import { judgePool } from "../../app/markets/verdict.ts";
 import type { Verdict } from "../../app/markets/verdict.ts";
+import { chooseChange } from "../../committee/page/dashboard/prices.ts";
 import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers } from "./aDashboard.ts";
 import type { Changes } from "./aDashboard.ts";
 
@@ -15,6 +16,44 @@ function judge(changes: Changes, isOutdated = false): Verdict {
 
 const RETIRED = { loans: { collaterals: {} }, reserve: { suppliedUsd: 0, borrowedUsd: 0 } };
 const OLD_FREEZE = { timeline: { restrictions: [aRestriction(0, { cause: null })] } };
+
+describe("A day's change of a price", () => {
+  const moves = [null, 5_00, 0, -1_50, -7_00, -10_00, -30_00];
+  const feedCases = [[], ...moves.flatMap((first) => moves.map((second) => [first, second]))];
+  const poolCases = moves.flatMap((bps) =>
+    bps === null ? null : [true, false].map((isFullDay) => ({ bps, isFullDay })),
+  );
+  const assets = [
+    { what: "a collateral", name: "WETH", crashBps: 10_00, loans: {} },
+    { what: "a stablecoin that backs debt", name: "USDC", crashBps: 2_00, loans: {} },
+    { what: "a stablecoin that is only lent", name: "USDC", crashBps: 2_00, loans: { collaterals: {} } },
+  ];
+
+  for (const { what, name, crashBps, loans } of assets) {
+    it(`shows every fall of ${what} that a source has seen, and calm only if no source is missing`, () => {
+      for (const ofFeeds of feedCases) {
+        for (const ofPool of poolCases) {
+          const fallBps = -Math.min(...[...ofFeeds, ofPool?.bps].map((bps) => bps ?? 0));
+          const hasEvidence = ofFeeds.length === 0 ? ofPool?.isFullDay === true : !ofFeeds.includes(null);
+
+          const { level, findings } = judge({
+            reserve: { name, ...chooseChange({ ofFeeds, ofPool }) },
+            loans,
+          });
+
+          expect(
+            [level === "danger", findings.join().includes(`${name} fell`), level === "calm"],
+            JSON.stringify([ofFeeds, ofPool]),
+          ).to.deep.equal([
+            fallBps >= crashBps,
+            fallBps >= crashBps / 2,
+            hasEvidence && fallBps < crashBps / 2,
+          ]);
+        }
+      }
+    });
+  }
+});
 
 describe("The verdict on a pool", () => {
   const cases: readonly (readonly [when: string, Changes, level: string, words: RegExp])[] = [

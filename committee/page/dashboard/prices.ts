@@ -8,6 +8,7 @@ import { readMany } from "../../chain/views.ts";
 import type { Config } from "../../config.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { HistoryState } from "../types.ts";
+import type { ReserveState } from "./types.ts";
 
 export type FeedSettings = Pick<Config["feeds"], "staleAfterSeconds" | "staleAfterSecondsOf">;
 export type HourlyPrices = Pick<HistoryState, "times" | "pricesUsd">;
@@ -128,18 +129,19 @@ export interface Changes {
   readonly ofPool: { readonly bps: number; readonly isFullDay: boolean } | null;
 }
 
-const CRASH_BPS = 10_00;
-
 /**
- * The worst change counts, because a feed misses the depeg of a linked asset, and the pool's price may be stuck. Anything but
- * a crash is unknown while a feed is stale, or no source covers the full day.
+ * The worst change counts, because a feed misses the depeg of a linked asset, and the pool's price may be stuck. While a feed
+ * is stale, or no source covers the full day, only a fall is known, and it may be deeper.
  */
-export function chooseChange({ ofFeeds, ofPool }: Changes): number | null {
+export function chooseChange({
+  ofFeeds,
+  ofPool,
+}: Changes): Pick<ReserveState, "changeBps" | "isChangeComplete"> {
   const ownBps = ofPool !== null && (ofPool.isFullDay || ofPool.bps < 0) ? ofPool.bps : Infinity;
   const worstBps = Math.min(ownBps, ...ofFeeds.filter((bps) => bps !== null));
-  const isCovered = ofFeeds.length === 0 ? ofPool?.isFullDay === true : !ofFeeds.includes(null);
+  const isChangeComplete = ofFeeds.length === 0 ? ofPool?.isFullDay === true : !ofFeeds.includes(null);
 
-  return isCovered || worstBps <= -CRASH_BPS ? worstBps : null;
+  return { changeBps: isChangeComplete || worstBps < 0 ? worstBps : null, isChangeComplete };
 }
 
 /** Null while the feed is stale, because a price that stands still would pass for a calm day. */

@@ -87,7 +87,7 @@ async function readReserve(
     asset,
     name: name ?? asset,
     priceUsd: orNull(priceUsd),
-    changeBps: priceUsd > 0 ? chooseChange({ ofFeeds, ofPool }) : null,
+    ...chooseChange(priceUsd > 0 ? { ofFeeds, ofPool } : { ofFeeds: [...ofFeeds, null], ofPool: null }),
     hasOwnPast: ofPool?.isFullDay === true || prices.keepsRounds(feed),
     suppliedUsd: toUsd(usage?.supplied),
     borrowedUsd: toUsd(usage?.borrowed),

@@ -46,6 +46,8 @@ export interface ReserveState {
   readonly priceUsd: number | null;
   /** The worst change within a day, of the pool's price and of the feeds that the asset follows. */
   readonly changeBps: number | null;
+  /** False while a source is missing, so that the true change may be worse. */
+  readonly isChangeComplete: boolean;
   /** Whether the pool's own price of a day ago is known. If not, a depeg before the node's start is not in the change. */
   readonly hasOwnPast: boolean;
   readonly suppliedUsd: number | null;

@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
-import { chooseChange } from "../../../committee/page/dashboard/prices.ts";
 import { openDashboard } from "../../../committee/page/dashboard/routes.ts";
 import type { PoolOverview } from "../../../committee/page/dashboard/types.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";
@@ -38,33 +37,6 @@ function aDashboard(market: Market, options: NodeOptions = {}) {
 
   return { ask, read, keepUp };
 }
-
-describe("A day's change of a price", () => {
-  it("hides no fall that a source has, and shows calm only by working feeds or a full day of the pool's price", () => {
-    const moves = [null, 5_00, 0, -7_00, -10_00, -30_00];
-    const feedCases = [[], ...moves.flatMap((first) => moves.map((second) => [first, second]))];
-    const poolCases = moves.flatMap((bps) =>
-      bps === null ? null : [true, false].map((isFullDay) => ({ bps, isFullDay })),
-    );
-    const isCrash = (bps: number | null | undefined): boolean => (bps ?? 0) <= -10_00;
-
-    for (const ofFeeds of feedCases) {
-      for (const ofPool of poolCases) {
-        const change = chooseChange({ ofFeeds, ofPool });
-        const hasCrashed = [...ofFeeds, ofPool?.bps].some(isCrash);
-        const hasEvidence = ofFeeds.length === 0 ? ofPool?.isFullDay === true : !ofFeeds.includes(null);
-
-        for (const bps of [...ofFeeds, ofPool?.bps])
-          if (change !== null && bps != null && bps < 0) expect(change).to.be.at.most(bps);
-
-        expect([isCrash(change), change !== null], JSON.stringify([ofFeeds, ofPool])).to.deep.equal([
-          hasCrashed,
-          hasCrashed || hasEvidence,
-        ]);
-      }
-    }
-  });
-});
 
 for (const protocol of PROTOCOLS) {
   describe(`The dashboard of a pool of ${protocol}`, () => {
