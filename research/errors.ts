@@ -13,13 +13,9 @@ export type ResearchErrorCode =
   | "EXPLAIN_HOUR_OUTSIDE"
   | "EXPLAIN_WINDOW_INCOMPLETE"
   | "EXPLAIN_WEIGHTS_UNREADABLE"
-  | "FORECAST_NO_ASSETS"
-  | "FORECAST_NO_MODELS"
-  | "FORECAST_MANIFEST_INVALID"
   | "MONITOR_FILE_MISSING"
   | "MONITOR_BROKEN_ROWS"
   | "MONITOR_NO_HOURS"
-  | "THREAD_FAILED"
   | "TRIPWIRES_NO_HOURS";
 
 /** A study that cannot be made; the message is a sentence that says what, where and how to mend it. */

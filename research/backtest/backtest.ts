@@ -1,7 +1,7 @@
 import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import type { Forecaster } from "../forecast/manifest.ts";
-import type { History } from "../forecast/history.ts";
+import type { Forecaster } from "../../scripts/evaluation/forecast/manifest.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
 import { anchorsOf, thresholdsOf } from "./anchors.ts";
 import type { Crisis } from "./crises.ts";
 import { ARITHMETIC, arithmeticScores, shifted } from "./forecasters/arithmetic.ts";

@@ -1,8 +1,8 @@
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { ResearchError } from "../errors.ts";
-import { findCrises, inSeconds, knownCrises, marketIndex } from "../forecast/crises.ts";
-import type { Forecaster, ForecastManifest } from "../forecast/manifest.ts";
-import type { History } from "../forecast/history.ts";
+import { findCrises, inSeconds, knownCrises, marketIndex } from "../../scripts/evaluation/forecast/crises.ts";
+import type { Forecaster, ForecastManifest } from "../../scripts/evaluation/forecast/manifest.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
 
 /** A crisis, unix seconds; `to` is the first moment after it. */
 export interface Crisis {

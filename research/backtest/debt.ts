@@ -3,10 +3,10 @@ import { needFile } from "../../scripts/market-data/file.ts";
 import { DAY_HOURS, HOUR_S } from "../../scripts/market-data/hours.ts";
 import { readRows } from "../../scripts/market-data/table.ts";
 import { BOOK } from "../../scripts/simulation/book.ts";
-import { change, percent } from "../cells.ts";
+import { change, percent } from "../../scripts/evaluation/cells.ts";
 import { ResearchError } from "../errors.ts";
-import { hourIndex } from "../forecast/history.ts";
-import type { History } from "../forecast/history.ts";
+import { hourIndex } from "../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
 import type { Crisis } from "./crises.ts";
 
 const FILE = "aave_reserves_hourly.csv.gz";

@@ -28,10 +28,10 @@ import { writeReport } from "../../scripts/command-line/report.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { distinct, readExamples } from "../bands/examples.ts";
-import { readForecasters } from "../forecast/manifest.ts";
-import type { Forecaster } from "../forecast/manifest.ts";
-import { openHistory } from "../forecast/history.ts";
-import type { History } from "../forecast/history.ts";
+import { readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
+import type { Forecaster } from "../../scripts/evaluation/forecast/manifest.ts";
+import { openHistory } from "../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
 
 const NETWORK = "demo";
 const SERIES = Object.values(HISTORY_SYMBOL);

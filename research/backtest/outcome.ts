@@ -10,7 +10,7 @@ import type { Subject } from "../../scripts/assess/subject.ts";
 import { table } from "../../scripts/command-line/report.ts";
 import { needFile } from "../../scripts/market-data/file.ts";
 import { readRows } from "../../scripts/market-data/table.ts";
-import { change, percent, usd } from "../cells.ts";
+import { change, percent, usd } from "../../scripts/evaluation/cells.ts";
 import { ResearchError } from "../errors.ts";
 
 /** Morpho's market of cbBTC against USDC on Base, and the fall of 6 and 7 April 2025. */

@@ -1,7 +1,7 @@
 import { seedOf } from "../../scripts/simulation/random.ts";
 import { createStage } from "../../scripts/simulation/stage.ts";
 import type { Stage } from "../../scripts/simulation/stage.ts";
-import { inThreads } from "../threads.ts";
+import { inThreads } from "../../scripts/evaluation/threads.ts";
 import { staticPaths } from "./lending/ratios.ts";
 import type { Anchors, RatioPaths } from "./lending/ratios.ts";
 import { simulate } from "./lending/simulate.ts";

@@ -1,7 +1,7 @@
 import { table } from "../../scripts/command-line/report.ts";
 import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { changeWithin, percent, usd } from "../cells.ts";
+import { changeWithin, percent, usd } from "../../scripts/evaluation/cells.ts";
 import { thresholdsOf } from "./anchors.ts";
 import type { CrisisResult, PriceEvent } from "./backtest.ts";
 import { compare } from "./judge/compare.ts";

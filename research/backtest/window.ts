@@ -2,9 +2,9 @@ import { scenarioNear } from "../../scripts/simulation/scenario.ts";
 import type { Economy } from "../../scripts/simulation/scenario.ts";
 import { HOUR_S, formatHour } from "../../scripts/market-data/hours.ts";
 import type { Collateral, PricePath } from "../../scripts/simulation/price-path.ts";
-import { findCrises, marketIndex } from "../forecast/crises.ts";
-import { hourIndex } from "../forecast/history.ts";
-import type { AssetHistory, History } from "../forecast/history.ts";
+import { findCrises, marketIndex } from "../../scripts/evaluation/forecast/crises.ts";
+import { hourIndex } from "../../scripts/evaluation/forecast/history.ts";
+import type { AssetHistory, History } from "../../scripts/evaluation/forecast/history.ts";
 import type { Crisis } from "./crises.ts";
 import { ResearchError } from "../errors.ts";
 

@@ -1,6 +1,6 @@
 // Plays drawings on a thread of its own.
 import { workerData } from "node:worker_threads";
-import { answerJobs } from "../threads.ts";
+import { answerJobs } from "../../scripts/evaluation/threads.ts";
 import { playDraw } from "./replay.ts";
 import type { Play } from "./replay.ts";
 

@@ -6,8 +6,8 @@ import { withRungs } from "../backtest/guardian.ts";
 import type { ScorePath } from "../backtest/steward.ts";
 import { HISTORY_SYMBOL } from "../backtest/window.ts";
 import { ResearchError } from "../errors.ts";
-import type { History } from "../forecast/history.ts";
-import type { Forecaster } from "../forecast/manifest.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
+import type { Forecaster } from "../../scripts/evaluation/forecast/manifest.ts";
 import type { Example } from "./examples.ts";
 import { RULE_FROM, RULE_UNTIL, scoredHours, spanOf } from "./years.ts";
 

@@ -2,8 +2,8 @@ import type { ScoreHistory } from "../../scripts/assess/draft/bands.ts";
 import { DAY_HOURS } from "../../scripts/market-data/hours.ts";
 import type { ScorePath } from "../backtest/steward.ts";
 import type { Span } from "../backtest/window.ts";
-import { hourIndex } from "../forecast/history.ts";
-import type { History } from "../forecast/history.ts";
+import { hourIndex } from "../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
 
 /** The examples' bands are set on two years, as a draft's are: these, in unix seconds. */
 export const [RULE_FROM, RULE_UNTIL] = [Date.UTC(2022, 6, 1) / 1_000, Date.UTC(2024, 6, 1) / 1_000];

@@ -1,14 +1,14 @@
 import { code, table } from "../../scripts/command-line/report.ts";
-import { DASH, changeWithin, num, percent } from "../cells.ts";
-import { ResearchError } from "../errors.ts";
-import { countEpisodes, eventsOf } from "../evaluate/sample.ts";
-import type { Sample } from "../evaluate/sample.ts";
+import { DASH, changeWithin, num, percent } from "../../scripts/evaluation/cells.ts";
+import { EvaluationError } from "../../scripts/evaluation/errors.ts";
+import { countEpisodes, eventsOf } from "../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../scripts/evaluation/sample.ts";
 import { correlateCorrections } from "../evaluate/sections/controls.ts";
-import { committeeOf, subjectsOf } from "../evaluate/subjects.ts";
-import type { Subject } from "../evaluate/subjects.ts";
-import type { Forecast } from "../forecast/forecast.ts";
-import { improvement, ratioWithin } from "../metrics/bootstrap.ts";
-import { mean, squaredErrors } from "../metrics/probability.ts";
+import { committeeOf, subjectsOf } from "../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../scripts/evaluation/subjects.ts";
+import type { Forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import { improvement, ratioWithin } from "../../scripts/evaluation/metrics/bootstrap.ts";
+import { mean, squaredErrors } from "../../scripts/evaluation/metrics/probability.ts";
 
 /** Falls of 20 % are too rare to tell two models apart. */
 const FALLS_BPS = [500, 800, 1200];
@@ -22,7 +22,7 @@ interface Column {
 
 /**
  * A Markdown table of Brier scores: each candidate, the LSTM whose place it would take, and the committee with and without
- * the candidates. Throws ResearchError.
+ * the candidates. Throws EvaluationError.
  * @param others of the members and the baselines
  */
 export function compareCandidates(
@@ -75,7 +75,7 @@ function findReplaced(candidate: Forecast, members: readonly Forecast[]): Foreca
   const found = members.find((member) => listWithheld(member) === listWithheld(candidate));
   if (found !== undefined) return found;
 
-  throw new ResearchError(
+  throw new EvaluationError(
     "FORECAST_MANIFEST_INVALID",
     `No member was trained on the dates of ${candidate.id}: run npm run train with --only candidates.`,
   );
@@ -88,7 +88,10 @@ function openColumn(sample: Sample, baselines: readonly Subject[], fallBps: numb
 
   const [bestBaseline] = baselines.toSorted((a, b) => mean(measureLoss(a)) - mean(measureLoss(b)));
   if (bestBaseline === undefined)
-    throw new ResearchError("FORECAST_NO_MODELS", "There is no baseline: restore research/models/baselines.");
+    throw new EvaluationError(
+      "FORECAST_NO_MODELS",
+      "There is no baseline: restore research/models/baselines.",
+    );
 
   const title = `fall of ${percent(fallBps / 10_000, 0)} (${countEpisodes(sample, events)} episodes)`;
   return { title, bestBaseline, measureLoss };

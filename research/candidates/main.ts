@@ -1,10 +1,10 @@
-import { dateOf } from "../cells.ts";
+import { dateOf } from "../../scripts/evaluation/cells.ts";
 import { ResearchError } from "../errors.ts";
-import { sampleOf } from "../evaluate/sample.ts";
-import { forecast } from "../forecast/forecast.ts";
-import { openHistory } from "../forecast/history.ts";
-import { CANDIDATES_FOLDER, readForecasters } from "../forecast/manifest.ts";
-import { usableRows } from "../forecast/rows.ts";
+import { sampleOf } from "../../scripts/evaluation/sample.ts";
+import { forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import { openHistory } from "../../scripts/evaluation/forecast/history.ts";
+import { CANDIDATES_FOLDER, readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
+import { usableRows } from "../../scripts/evaluation/forecast/rows.ts";
 import { compareCandidates } from "./compare.ts";
 
 /** As `npm run evaluate` judges a long range. */

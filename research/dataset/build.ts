@@ -13,8 +13,8 @@ import {
 import { basename, dirname, join, resolve } from "node:path";
 import { BreakwaterError, messageOf } from "../../committee/lib/errors.ts";
 import { FEATURE_SCHEMA_HASH, FEATURES } from "../../committee/scoring/features/schema.ts";
-import { assetSeries, replayEngine } from "./asset-series.ts";
-import type { AssetSeries } from "./asset-series.ts";
+import { assetSeries, replayEngine } from "../../scripts/evaluation/forecast/asset-series.ts";
+import type { AssetSeries } from "../../scripts/evaluation/forecast/asset-series.ts";
 import { PANEL_CONTEXT_FILE, writePanelContext } from "./deprecated/panel-context.ts";
 import { CONTEXT_FILE, writeContext } from "./deprecated/write.ts";
 import { claimFile } from "../../scripts/command-line/claim.ts";

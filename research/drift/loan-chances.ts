@@ -1,11 +1,11 @@
 import { depthOf } from "../../committee/scoring/inference/score.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { ResearchError } from "../errors.ts";
-import { medianOf, probabilitiesAt } from "../forecast/committee.ts";
-import { forecast } from "../forecast/forecast.ts";
-import type { History } from "../forecast/history.ts";
-import { readForecasters } from "../forecast/manifest.ts";
-import { usableRows } from "../forecast/rows.ts";
+import { medianOf, probabilitiesAt } from "../../scripts/evaluation/forecast/committee.ts";
+import { forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
+import { readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
+import { usableRows } from "../../scripts/evaluation/forecast/rows.ts";
 import type { DriftRequest } from "./study.ts";
 
 /** Distances of typical loans from their liquidation. */

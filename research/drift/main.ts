@@ -1,4 +1,4 @@
-import { openHistory } from "../forecast/history.ts";
+import { openHistory } from "../../scripts/evaluation/forecast/history.ts";
 import { describeLoanChances, studyLoanChances } from "./loan-chances.ts";
 import { describeDrift } from "./report.ts";
 import { studyDrift } from "./study.ts";

@@ -1,7 +1,7 @@
 import { HORIZONS } from "../../committee/scoring/calibration/horizons.ts";
 import { table } from "../../scripts/command-line/report.ts";
-import { percent } from "../cells.ts";
-import { mean } from "../metrics/probability.ts";
+import { percent } from "../../scripts/evaluation/cells.ts";
+import { mean } from "../../scripts/evaluation/metrics/probability.ts";
 import type { ModelDrift } from "./study.ts";
 import { FALLS_BPS } from "./tally.ts";
 import type { StretchFigures } from "./tally.ts";

@@ -1,11 +1,11 @@
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
 import { FEATURE_COUNT, FEATURES } from "../../committee/scoring/features/schema.ts";
-import { forecast } from "../forecast/forecast.ts";
-import type { Forecaster } from "../forecast/manifest.ts";
-import { historyOf } from "../forecast/history.ts";
-import type { History } from "../forecast/history.ts";
-import { usableRows } from "../forecast/rows.ts";
+import { forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecaster } from "../../scripts/evaluation/forecast/manifest.ts";
+import { historyOf } from "../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
+import { usableRows } from "../../scripts/evaluation/forecast/rows.ts";
 
 export type HistoryBuilder = (prices: HourlyCloses) => History;
 

@@ -5,10 +5,10 @@ import { openPage } from "../../scripts/tools/docs/block.ts";
 import { renderReport } from "./report.ts";
 import { drawSquares } from "../picture.ts";
 import type { Curve, Square } from "../picture.ts";
-import { percentName } from "../cells.ts";
+import { percentName } from "../../scripts/evaluation/cells.ts";
 import type { EvaluationResult } from "./run.ts";
 import type { ThresholdFigures } from "./sections/thresholds.ts";
-import { COMMITTEE } from "./subjects.ts";
+import { COMMITTEE } from "../../scripts/evaluation/subjects.ts";
 
 const OURS = "#0b6e99";
 const THEIRS = "#c2410c";

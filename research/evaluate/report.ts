@@ -13,7 +13,7 @@ import {
   sliceTable,
   volatilityTables,
 } from "./tables.ts";
-import { num } from "../cells.ts";
+import { num } from "../../scripts/evaluation/cells.ts";
 
 const ALL = ["0.05", "0.08", "0.12", "0.20"] as const;
 const COMMON = ["0.05", "0.08"] as const;

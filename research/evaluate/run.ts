@@ -1,21 +1,32 @@
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import type { MarketCloses } from "../../scripts/market-data/closes.ts";
-import { findCrises, knownCrises, marketIndex } from "../forecast/crises.ts";
-import type { Crisis } from "../forecast/crises.ts";
-import { forecast } from "../forecast/forecast.ts";
-import type { Forecast } from "../forecast/forecast.ts";
-import { CHALLENGERS_FOLDER, readForecasters } from "../forecast/manifest.ts";
-import type { Forecaster } from "../forecast/manifest.ts";
-import { historyOf, hourIndex, openHistory, readPanelCloses } from "../forecast/history.ts";
-import type { History } from "../forecast/history.ts";
-import { usableRows } from "../forecast/rows.ts";
+import { findCrises, knownCrises, marketIndex } from "../../scripts/evaluation/forecast/crises.ts";
+import type { Crisis } from "../../scripts/evaluation/forecast/crises.ts";
+import { forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import { CHALLENGERS_FOLDER, readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
+import type { Forecaster } from "../../scripts/evaluation/forecast/manifest.ts";
+import {
+  historyOf,
+  hourIndex,
+  openHistory,
+  readPanelCloses,
+} from "../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../scripts/evaluation/forecast/history.ts";
+import { usableRows } from "../../scripts/evaluation/forecast/rows.ts";
 import { chooseAlarm } from "./alarms/choose.ts";
 import { ResearchError } from "../errors.ts";
 import { findLeaks } from "./leak.ts";
-import { placesWhere, eventsOf, sampleOf, THRESHOLDS_BPS, thresholdName } from "./sample.ts";
+import {
+  placesWhere,
+  eventsOf,
+  sampleOf,
+  THRESHOLDS_BPS,
+  thresholdName,
+} from "../../scripts/evaluation/sample.ts";
 import { readReference, staleReference } from "./alarms/reference.ts";
 import type { Reference } from "./alarms/reference.ts";
-import type { Sample } from "./sample.ts";
+import type { Sample } from "../../scripts/evaluation/sample.ts";
 import { headlineOf, judgeMarketAlarms } from "./alarms/section.ts";
 import { judgeShuffled, correlateCorrections } from "./sections/controls.ts";
 import { judgeDistribution, judgeVolatility } from "./sections/volatility.ts";
@@ -26,8 +37,8 @@ import { byAsset, byPhase, byYear, judgeSlices } from "./sections/slices.ts";
 import type { Slice } from "./sections/slices.ts";
 import { judgeThreshold } from "./sections/thresholds.ts";
 import type { ThresholdFigures } from "./sections/thresholds.ts";
-import { COMMITTEE, subjectsOf } from "./subjects.ts";
-import type { Subject } from "./subjects.ts";
+import { COMMITTEE, subjectsOf } from "../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../scripts/evaluation/subjects.ts";
 
 export interface EvaluationRequest {
   readonly data: string;

@@ -2,10 +2,18 @@ import { table } from "../../scripts/command-line/report.ts";
 import type { EvaluationResult } from "./run.ts";
 import type { SliceFigures } from "./sections/slices.ts";
 import type { ThresholdFigures } from "./sections/thresholds.ts";
-import { change, changeWithin, DASH, num, numWithin, percent, percentName } from "../cells.ts";
+import {
+  change,
+  changeWithin,
+  DASH,
+  num,
+  numWithin,
+  percent,
+  percentName,
+} from "../../scripts/evaluation/cells.ts";
 import { countWins } from "./sections/leave-one-out.ts";
 import type { LeftOutCrisis } from "./sections/leave-one-out.ts";
-import { COMMITTEE } from "./subjects.ts";
+import { COMMITTEE } from "../../scripts/evaluation/subjects.ts";
 
 const ORDER = { committee: 0, member: 1, challenger: 2, baseline: 3 } as const;
 

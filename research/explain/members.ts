@@ -7,7 +7,7 @@ import { loadModel } from "../../committee/scoring/inference/model.ts";
 import type { Model } from "../../committee/scoring/inference/model.ts";
 import { isOutOfDistribution } from "../../committee/scoring/inference/distribution.ts";
 import { UsageError } from "../../committee/lib/command-line/command.ts";
-import { MEMBERS_FOLDER, readForecasters } from "../forecast/manifest.ts";
+import { MEMBERS_FOLDER, readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
 import { ResearchError } from "../errors.ts";
 import {
   createFeatureEngine,
@@ -18,8 +18,8 @@ import type { WindowShape } from "../../committee/scoring/features/engine.ts";
 import { MARKET_ASSETS } from "../../scripts/market-data/panel.ts";
 import { readAllCloses } from "../../scripts/market-data/closes.ts";
 import { createRandom } from "../../scripts/simulation/random.ts";
-import { historyOf } from "../forecast/history.ts";
-import { usableRows, windows } from "../forecast/rows.ts";
+import { historyOf } from "../../scripts/evaluation/forecast/history.ts";
+import { usableRows, windows } from "../../scripts/evaluation/forecast/rows.ts";
 
 /** One member's score of the hour, and why. */
 export type MemberExplanation = Awaited<ReturnType<typeof explainMember>>;

@@ -5,7 +5,7 @@ import { batchOf, rowsOf } from "../../committee/scoring/inference/model.ts";
 import { openRuntime } from "../../committee/scoring/inference/runtime.ts";
 import type { Random } from "../../scripts/simulation/random.ts";
 import { ResearchError } from "../errors.ts";
-import { mean } from "../metrics/probability.ts";
+import { mean } from "../../scripts/evaluation/metrics/probability.ts";
 
 /** What standardises inputs is no weight, and a negative scale would be no scale. */
 const KEPT = new Set(["mean", "scale"]);

@@ -10,8 +10,8 @@ import { GROUPS, scoreAndExplain } from "../../committee/scoring/explain/explain
 import type { Explanation, ExplainedModel } from "../../committee/scoring/explain/explain.ts";
 import { createRandom } from "../../scripts/simulation/random.ts";
 import { shuffled } from "../evaluate/alarms/random.ts";
-import { mean } from "../metrics/probability.ts";
-import { rankCorrelation } from "../metrics/ranking.ts";
+import { mean } from "../../scripts/evaluation/metrics/probability.ts";
+import { rankCorrelation } from "../../scripts/evaluation/metrics/ranking.ts";
 import type { Game } from "./exact.ts";
 import { openUnverified, randomiseWeights } from "./randomise.ts";
 

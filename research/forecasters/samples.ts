@@ -9,7 +9,7 @@ import {
 } from "../../committee/scoring/scores/liquidity.ts";
 import { PEG_GRID_BPS, PEG_HOURS, PEG_INPUTS, seePeg } from "../../committee/scoring/scores/peg.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { logit } from "../metrics/probability.ts";
+import { logit } from "../../scripts/evaluation/metrics/probability.ts";
 import { columnsOf, highestAhead, readMarket } from "../monitors/history.ts";
 import type { MonitorHistory, SeriesHistory } from "../monitors/history.ts";
 import { loadMonitor } from "../monitors/manifest.ts";

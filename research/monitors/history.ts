@@ -1,6 +1,6 @@
 import { readAllCloses } from "../../scripts/market-data/closes.ts";
 import { MARKET_ASSETS } from "../../scripts/market-data/panel.ts";
-import { assetSeries, replayEngine } from "../dataset/asset-series.ts";
+import { assetSeries, replayEngine } from "../../scripts/evaluation/forecast/asset-series.ts";
 import { marketValues } from "./features/schemas.ts";
 import type { MonitorFeature } from "./features/schemas.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";

@@ -1,7 +1,7 @@
 import type { MonitorEvent } from "./manifest.ts";
-import { blocksOf, improvement } from "../metrics/bootstrap.ts";
-import { brier, logLosses, mean } from "../metrics/probability.ts";
-import { averagePrecision, rank } from "../metrics/ranking.ts";
+import { blocksOf, improvement } from "../../scripts/evaluation/metrics/bootstrap.ts";
+import { brier, logLosses, mean } from "../../scripts/evaluation/metrics/probability.ts";
+import { averagePrecision, rank } from "../../scripts/evaluation/metrics/ranking.ts";
 import type { ScoredSeries } from "./scored.ts";
 
 /** Some events are far rarer than half a basis point. */

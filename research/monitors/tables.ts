@@ -1,5 +1,5 @@
 import { table } from "../../scripts/command-line/report.ts";
-import { changeWithin } from "../cells.ts";
+import { changeWithin } from "../../scripts/evaluation/cells.ts";
 import { INCIDENT_RULES } from "./incidents.ts";
 import type { AlarmReport, Detection } from "./alarms.ts";
 import type { MonitorReport } from "./evaluation.ts";

@@ -1,6 +1,6 @@
 import { EXAMPLE_BANDS, scoreProposal } from "../../committee/proposals/score.ts";
 import { table } from "../../scripts/command-line/report.ts";
-import { percent } from "../cells.ts";
+import { percent } from "../../scripts/evaluation/cells.ts";
 import { THRESHOLDS } from "./judge/attacks.ts";
 import { clopperPearson } from "./judge/leave-out.ts";
 import { VIEWS } from "./judge/views.ts";

@@ -1,5 +1,5 @@
 import { table } from "../../scripts/command-line/report.ts";
-import { percent } from "../cells.ts";
+import { percent } from "../../scripts/evaluation/cells.ts";
 import type { Alarms } from "./judge/leave-out.ts";
 import type { ProposalsResult, ViewResult } from "./evaluation.ts";
 import type { Stress } from "./judge/stress.ts";

@@ -4,7 +4,7 @@ import type { Thresholds } from "../../committee/jobs/tripwires/rules.ts";
 import { table } from "../../scripts/command-line/report.ts";
 import { PRICE_FILE } from "../../scripts/market-data/closes.ts";
 import { checkFolder } from "../../scripts/market-data/file.ts";
-import { dateOf, num, percent, usd } from "../cells.ts";
+import { dateOf, num, percent, usd } from "../../scripts/evaluation/cells.ts";
 import { ResearchError } from "../errors.ts";
 import { judgeCaps, readReserves } from "./caps.ts";
 import { chooseAdaptiveRule, judgeAdaptiveRule } from "./headroom/judge.ts";

@@ -4,7 +4,7 @@ import { THRESHOLDS } from "../../committee/jobs/tripwires/rules.ts";
 import { table } from "../../scripts/command-line/report.ts";
 import { readCloses } from "../../scripts/market-data/closes.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { num, percent } from "../cells.ts";
+import { num, percent } from "../../scripts/evaluation/cells.ts";
 import { reservesSource } from "../monitors/sources/reserves.ts";
 
 /** The reserves of one version of Aave, hour by hour. */

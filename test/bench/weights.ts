@@ -2,12 +2,12 @@
 import { AbiCoder, keccak256 } from "ethers";
 import { network } from "hardhat";
 import { toScoreBps } from "../../committee/scoring/inference/score.ts";
-import { countEpisodes, eventsOf, sampleOf } from "../../research/evaluate/sample.ts";
-import { probabilitiesAt } from "../../research/forecast/committee.ts";
-import { forecast } from "../../research/forecast/forecast.ts";
-import { openHistory } from "../../research/forecast/history.ts";
-import { readForecasters } from "../../research/forecast/manifest.ts";
-import { usableRows } from "../../research/forecast/rows.ts";
+import { countEpisodes, eventsOf, sampleOf } from "../../scripts/evaluation/sample.ts";
+import { probabilitiesAt } from "../../scripts/evaluation/forecast/committee.ts";
+import { forecast } from "../../scripts/evaluation/forecast/forecast.ts";
+import { openHistory } from "../../scripts/evaluation/forecast/history.ts";
+import { readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
+import { usableRows } from "../../scripts/evaluation/forecast/rows.ts";
 import { skipStackTraces } from "../../scripts/demo/stage/chain.ts";
 import { rateEveryRound } from "../../scripts/deploy/ledger-parameters.ts";
 import { liquidationBufferBps } from "../../scripts/deploy/markets.ts";

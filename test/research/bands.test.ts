@@ -6,8 +6,8 @@ import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
 import { distinct, pathOf, readExamples } from "../../research/bands/examples.ts";
 import { raisesOf } from "../../research/bands/raises.ts";
 import { renew } from "../../research/bands/renew.ts";
-import { openHistory } from "../../research/forecast/history.ts";
-import { readForecasters } from "../../research/forecast/manifest.ts";
+import { openHistory } from "../../scripts/evaluation/forecast/history.ts";
+import { readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
 import { DATA, describeWithData } from "../fixtures/withData.ts";
 
 const examples = readExamples();

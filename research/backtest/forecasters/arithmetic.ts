@@ -1,5 +1,5 @@
 import { toScoreBps } from "../../../committee/scoring/inference/score.ts";
-import type { History } from "../../forecast/history.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
 import type { ScorePath } from "../steward.ts";
 import { HISTORY_SYMBOL } from "../window.ts";
 import type { PricedCollateral, Span, Window } from "../window.ts";

@@ -1,4 +1,4 @@
-import { drawBlocks } from "../../metrics/bootstrap.ts";
+import { drawBlocks } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 import type { CrisisResult } from "../backtest.ts";
 import { addUp, capacityShares, damageOf, DAMAGES, mixAt, sharesOf } from "./curve.ts";
 import type { Damage } from "./curve.ts";

@@ -1,6 +1,6 @@
 import type { ReserveTerms } from "../../../scripts/deploy/policies.ts";
-import { interval } from "../../metrics/bootstrap.ts";
-import type { Blocks, Interval } from "../../metrics/bootstrap.ts";
+import { interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import type { Blocks, Interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 
 /** One new loan an hour, each at the limit, added up by blocks of time. */
 export interface Tally {

@@ -1,6 +1,6 @@
 import { table } from "../../../scripts/command-line/report.ts";
 import { formatHour } from "../../../scripts/market-data/hours.ts";
-import { changeWithin, num, percent, usd } from "../../cells.ts";
+import { changeWithin, num, percent, usd } from "../../../scripts/evaluation/cells.ts";
 import type { LoansStudy, Years } from "./study.ts";
 
 type Market = Years["markets"][number];

@@ -1,7 +1,7 @@
 import { loadingsOf } from "../../../committee/scoring/scores/pool/paths.ts";
 import type { Outlook } from "../../../committee/scoring/scores/pool/paths.ts";
-import { medianOf } from "../../forecast/committee.ts";
-import type { AssetHistory, History } from "../../forecast/history.ts";
+import { medianOf } from "../../../scripts/evaluation/forecast/committee.ts";
+import type { AssetHistory, History } from "../../../scripts/evaluation/forecast/history.ts";
 import { committeeFor } from "../backtest.ts";
 import type { BacktestDeps } from "../backtest.ts";
 import { forecastWindow } from "../forecasters/models.ts";

@@ -1,8 +1,8 @@
 import { table } from "../../../scripts/command-line/report.ts";
-import { calibrationLine, reliability } from "../../metrics/calibration.ts";
-import { brierSkill, logit, mean } from "../../metrics/probability.ts";
-import { averagePrecision, rank, rocAuc } from "../../metrics/ranking.ts";
-import { percent, usd } from "../../cells.ts";
+import { calibrationLine, reliability } from "../../../scripts/evaluation/metrics/calibration.ts";
+import { brierSkill, logit, mean } from "../../../scripts/evaluation/metrics/probability.ts";
+import { averagePrecision, rank, rocAuc } from "../../../scripts/evaluation/metrics/ranking.ts";
+import { percent, usd } from "../../../scripts/evaluation/cells.ts";
 import type { Outcome } from "../replay.ts";
 import { LOSS_SHARE, PREDICTORS } from "./study.ts";
 import type { PoolWindow, Predictor, ScoredHour } from "./study.ts";

@@ -12,7 +12,7 @@ import { staticPaths } from "../lending/ratios.ts";
 import type { Anchors } from "../lending/ratios.ts";
 import { simulate } from "../lending/simulate.ts";
 import { byCollateral, COLLATERALS } from "../../../scripts/simulation/price-path.ts";
-import type { History } from "../../forecast/history.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
 import { anchorsOf, thresholdsOf } from "../anchors.ts";
 import type { BacktestDeps } from "../backtest.ts";
 import type { Crisis } from "../crises.ts";

@@ -1,5 +1,5 @@
-import { interval, ratioWithin } from "../../metrics/bootstrap.ts";
-import type { Blocks, Interval } from "../../metrics/bootstrap.ts";
+import { interval, ratioWithin } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import type { Blocks, Interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 import { sumOf } from "./outcome.ts";
 import type { Measure, Outcome } from "./outcome.ts";
 import { PLACES } from "./trials.ts";

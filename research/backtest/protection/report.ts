@@ -1,4 +1,4 @@
-import { percent } from "../../cells.ts";
+import { percent } from "../../../scripts/evaluation/cells.ts";
 import { harmsOf, sellingAsMuch } from "./judge.ts";
 import type { Outcome } from "./outcome.ts";
 import { DEEP_FALL_BPS, LEAD_IN_DAYS } from "./play.ts";

@@ -1,6 +1,6 @@
 import { table } from "../../../scripts/command-line/report.ts";
-import { DASH, changeWithin, num, usd } from "../../cells.ts";
-import type { Interval } from "../../metrics/bootstrap.ts";
+import { DASH, changeWithin, num, usd } from "../../../scripts/evaluation/cells.ts";
+import type { Interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 import { changeOf, differenceOf } from "./judge.ts";
 import { sumOf } from "./outcome.ts";
 import type { Measure, Outcome } from "./outcome.ts";

@@ -1,6 +1,6 @@
 import { HOUR_S } from "../../../scripts/market-data/hours.ts";
-import { findCrises, marketIndex } from "../../forecast/crises.ts";
-import type { History } from "../../forecast/history.ts";
+import { findCrises, marketIndex } from "../../../scripts/evaluation/forecast/crises.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
 import { anchorsOf } from "../anchors.ts";
 import { committeeFor, scoresOf } from "../backtest.ts";
 import type { BacktestDeps } from "../backtest.ts";

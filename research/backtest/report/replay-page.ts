@@ -1,6 +1,6 @@
 import { table, writeReport } from "../../../scripts/command-line/report.ts";
 import { formatHour } from "../../../scripts/market-data/hours.ts";
-import { percent } from "../../cells.ts";
+import { percent } from "../../../scripts/evaluation/cells.ts";
 import { DAMAGE_HEADS, DAMAGES } from "../judge/curve.ts";
 import type { Damage } from "../judge/curve.ts";
 import { COMMITTEE } from "../policies.ts";

@@ -1,5 +1,5 @@
 import { table } from "../../../scripts/command-line/report.ts";
-import { percent, usd } from "../../cells.ts";
+import { percent, usd } from "../../../scripts/evaluation/cells.ts";
 import { DAMAGE_HEADS, DAMAGES } from "../judge/curve.ts";
 import type { Damage } from "../judge/curve.ts";
 import { COMMITTEE, STATIC } from "../policies.ts";

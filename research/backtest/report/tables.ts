@@ -1,5 +1,5 @@
 import { table } from "../../../scripts/command-line/report.ts";
-import { percent, usd } from "../../cells.ts";
+import { percent, usd } from "../../../scripts/evaluation/cells.ts";
 import type { CrisisResult } from "../backtest.ts";
 import type { Interval, Group } from "../judge/compare.ts";
 import { capacityShares, curveOf, DAMAGE_HEADS, damageOf, DAMAGES, mixAt } from "../judge/curve.ts";

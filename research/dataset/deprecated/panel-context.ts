@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { PanelEngine } from "./panel.ts";
 import { PANEL_COLUMNS, PANEL_FEATURES, PANEL_GROUPS, PANEL_SCHEMA_HASH } from "./panel-schema.ts";
 import type { PanelFeature } from "./panel-schema.ts";
-import type { AssetSeries } from "../asset-series.ts";
+import type { AssetSeries } from "../../../scripts/evaluation/forecast/asset-series.ts";
 import { confirmJumps, onGrid } from "../../monitors/sources/series.ts";
 import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import type { Observation } from "../../monitors/sources/series.ts";

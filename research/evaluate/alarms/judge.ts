@@ -1,8 +1,8 @@
 import { MARKET_ASSETS } from "../../../scripts/market-data/panel.ts";
-import type { Crisis } from "../../forecast/crises.ts";
-import type { History } from "../../forecast/history.ts";
-import type { Rows } from "../../forecast/rows.ts";
-import { quantileOf } from "../../metrics/bootstrap.ts";
+import type { Crisis } from "../../../scripts/evaluation/forecast/crises.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
+import type { Rows } from "../../../scripts/evaluation/forecast/rows.ts";
+import { quantileOf } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 
 /** The event that alarms are raised for: a fall by 8 % within 24 h, of the market's assets on average. */
 export const ALARM_EVENT_BPS = 800;

@@ -1,14 +1,14 @@
 import { HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { MARKET_ASSETS } from "../../../scripts/market-data/panel.ts";
-import { committeeAt, probabilitiesAt } from "../../forecast/committee.ts";
-import type { Crisis } from "../../forecast/crises.ts";
-import { forecast } from "../../forecast/forecast.ts";
-import type { Forecast } from "../../forecast/forecast.ts";
-import type { Forecaster } from "../../forecast/manifest.ts";
-import { hourIndex } from "../../forecast/history.ts";
-import type { History } from "../../forecast/history.ts";
-import { usableRows } from "../../forecast/rows.ts";
-import type { Rows } from "../../forecast/rows.ts";
+import { committeeAt, probabilitiesAt } from "../../../scripts/evaluation/forecast/committee.ts";
+import type { Crisis } from "../../../scripts/evaluation/forecast/crises.ts";
+import { forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecaster } from "../../../scripts/evaluation/forecast/manifest.ts";
+import { hourIndex } from "../../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
+import { usableRows } from "../../../scripts/evaluation/forecast/rows.ts";
+import type { Rows } from "../../../scripts/evaluation/forecast/rows.ts";
 import {
   ALARM_EVENT_BPS,
   ALARM_HORIZON_HOURS,
@@ -21,12 +21,12 @@ import {
   HEADLINE_BUDGET,
 } from "./judge.ts";
 import type { AlarmTruth } from "./judge.ts";
-import { blocksOf, ratioWithin } from "../../metrics/bootstrap.ts";
-import { marketEvents, said } from "../sample.ts";
+import { blocksOf, ratioWithin } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import { marketEvents, said } from "../../../scripts/evaluation/sample.ts";
 import { rounded } from "../sections/losses.ts";
 import { judgeRandomAlarms } from "./random.ts";
 import type { AlarmChoice, Reference } from "./reference.ts";
-import { COMMITTEE, isRival } from "../subjects.ts";
+import { COMMITTEE, isRival } from "../../../scripts/evaluation/subjects.ts";
 
 export interface AlarmInputs {
   readonly history: History;

@@ -2,8 +2,8 @@ import { table } from "../../../scripts/command-line/report.ts";
 import type { EvaluationResult } from "../run.ts";
 import type { NullFigures } from "./random.ts";
 import type { AlarmReport, BudgetReport } from "./section.ts";
-import { COMMITTEE } from "../subjects.ts";
-import { DASH, dateOf, num, percent } from "../../cells.ts";
+import { COMMITTEE } from "../../../scripts/evaluation/subjects.ts";
+import { DASH, dateOf, num, percent } from "../../../scripts/evaluation/cells.ts";
 
 /** By budget: what every forecast's alarms cost and reach, then its first warning of every crisis. */
 export function alarmTables({ alarms }: EvaluationResult): string {

@@ -1,11 +1,11 @@
 import { createRandom } from "../../../scripts/simulation/random.ts";
-import { calibrationLine } from "../../metrics/calibration.ts";
-import { mean, logit } from "../../metrics/probability.ts";
-import { averagePrecision, rank, rocAuc, correlation } from "../../metrics/ranking.ts";
-import { said, placesWhere } from "../sample.ts";
+import { calibrationLine } from "../../../scripts/evaluation/metrics/calibration.ts";
+import { mean, logit } from "../../../scripts/evaluation/metrics/probability.ts";
+import { averagePrecision, rank, rocAuc, correlation } from "../../../scripts/evaluation/metrics/ranking.ts";
+import { said, placesWhere } from "../../../scripts/evaluation/sample.ts";
 import { shuffled } from "../alarms/random.ts";
-import type { Sample } from "../sample.ts";
-import type { Subject, SubjectKind } from "../subjects.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import type { Subject, SubjectKind } from "../../../scripts/evaluation/subjects.ts";
 
 /**
  * The same forecasts judged by outcomes in random order: whatever skill is left is the harness' fault. About 0.5, 1 and 0

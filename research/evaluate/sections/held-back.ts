@@ -1,22 +1,22 @@
 import { HOUR_S } from "../../../scripts/market-data/hours.ts";
-import { inSeconds } from "../../forecast/crises.ts";
-import type { NamedRange } from "../../forecast/crises.ts";
-import { forecast } from "../../forecast/forecast.ts";
-import type { Forecaster, ForecastManifest } from "../../forecast/manifest.ts";
-import type { History } from "../../forecast/history.ts";
-import { usableRows } from "../../forecast/rows.ts";
-import { narrowed, pick, placesWhere, sampleOf, thresholdName } from "../sample.ts";
-import type { Sample } from "../sample.ts";
-import { COMMITTEE } from "../subjects.ts";
-import type { Subject, SubjectKind } from "../subjects.ts";
+import { inSeconds } from "../../../scripts/evaluation/forecast/crises.ts";
+import type { NamedRange } from "../../../scripts/evaluation/forecast/crises.ts";
+import { forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecaster, ForecastManifest } from "../../../scripts/evaluation/forecast/manifest.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
+import { usableRows } from "../../../scripts/evaluation/forecast/rows.ts";
+import { narrowed, pick, placesWhere, sampleOf, thresholdName } from "../../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import { COMMITTEE } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject, SubjectKind } from "../../../scripts/evaluation/subjects.ts";
 import { FHS } from "./quantiles.ts";
 import { judgeSlices } from "./slices.ts";
 import type { Slice, SliceFigures } from "./slices.ts";
 import { toScoreBps } from "../../../committee/scoring/inference/score.ts";
 import { weightedMedian } from "../../../committee/consensus/quorum/aggregate.ts";
-import { probabilitiesAt } from "../../forecast/committee.ts";
-import type { Forecast } from "../../forecast/forecast.ts";
-import type { Rows } from "../../forecast/rows.ts";
+import { probabilitiesAt } from "../../../scripts/evaluation/forecast/committee.ts";
+import type { Forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { Rows } from "../../../scripts/evaluation/forecast/rows.ts";
 
 export interface HeldBackFigures {
   /** The baseline in the slices' place of the best one; null where it is not there. */

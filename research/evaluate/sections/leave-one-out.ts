@@ -1,16 +1,22 @@
-import { inSeconds, knownCrises } from "../../forecast/crises.ts";
-import type { NamedRange } from "../../forecast/crises.ts";
-import { forecast } from "../../forecast/forecast.ts";
-import type { Forecast } from "../../forecast/forecast.ts";
-import type { Forecaster } from "../../forecast/manifest.ts";
-import type { History } from "../../forecast/history.ts";
-import { usableRows } from "../../forecast/rows.ts";
-import { brierSkill, mean } from "../../metrics/probability.ts";
-import { averagePrecision, rank } from "../../metrics/ranking.ts";
-import { said, eventsOf, sampleOf, THRESHOLDS_BPS, thresholdName } from "../sample.ts";
-import type { Sample } from "../sample.ts";
-import { COMMITTEE, committeeOf, isRival, subjectsOf } from "../subjects.ts";
-import type { Subject } from "../subjects.ts";
+import { inSeconds, knownCrises } from "../../../scripts/evaluation/forecast/crises.ts";
+import type { NamedRange } from "../../../scripts/evaluation/forecast/crises.ts";
+import { forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { Forecaster } from "../../../scripts/evaluation/forecast/manifest.ts";
+import type { History } from "../../../scripts/evaluation/forecast/history.ts";
+import { usableRows } from "../../../scripts/evaluation/forecast/rows.ts";
+import { brierSkill, mean } from "../../../scripts/evaluation/metrics/probability.ts";
+import { averagePrecision, rank } from "../../../scripts/evaluation/metrics/ranking.ts";
+import {
+  said,
+  eventsOf,
+  sampleOf,
+  THRESHOLDS_BPS,
+  thresholdName,
+} from "../../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import { COMMITTEE, committeeOf, isRival, subjectsOf } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 
 export type LeftOutCrisis = ReturnType<typeof judge>;
 

@@ -1,9 +1,9 @@
-import { improvement } from "../../metrics/bootstrap.ts";
-import type { Blocks, Interval } from "../../metrics/bootstrap.ts";
-import { mean } from "../../metrics/probability.ts";
-import { said } from "../sample.ts";
-import { COMMITTEE, isRival } from "../subjects.ts";
-import type { Subject } from "../subjects.ts";
+import { improvement } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import type { Blocks, Interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import { mean } from "../../../scripts/evaluation/metrics/probability.ts";
+import { said } from "../../../scripts/evaluation/sample.ts";
+import { COMMITTEE, isRival } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 
 /** What a subject's forecasts lost, row by row; less is better. */
 export interface Lost extends Pick<Subject, "id" | "kind"> {

@@ -1,9 +1,9 @@
-import { mean } from "../../metrics/probability.ts";
-import { blocksOf } from "../../metrics/bootstrap.ts";
-import { pinball } from "../../metrics/losses.ts";
-import { pick, placesWhere, said } from "../sample.ts";
-import type { Sample } from "../sample.ts";
-import type { Subject } from "../subjects.ts";
+import { mean } from "../../../scripts/evaluation/metrics/probability.ts";
+import { blocksOf } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import { pinball } from "../../../scripts/evaluation/metrics/losses.ts";
+import { pick, placesWhere, said } from "../../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 import { compareLosses } from "./losses.ts";
 
 /** Historical simulation filtered by HAR volatility, by its baseline's id. */

@@ -1,10 +1,17 @@
-import { blocksOf, improvement } from "../../metrics/bootstrap.ts";
-import { brierSkill, mean, squaredErrors } from "../../metrics/probability.ts";
-import { averagePrecision, rank } from "../../metrics/ranking.ts";
-import { pick, pickBits, placesWhere, said, eventsOf, insideEpisode } from "../sample.ts";
-import type { Sample } from "../sample.ts";
-import { COMMITTEE } from "../subjects.ts";
-import type { Subject } from "../subjects.ts";
+import { blocksOf, improvement } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import { brierSkill, mean, squaredErrors } from "../../../scripts/evaluation/metrics/probability.ts";
+import { averagePrecision, rank } from "../../../scripts/evaluation/metrics/ranking.ts";
+import {
+  pick,
+  pickBits,
+  placesWhere,
+  said,
+  eventsOf,
+  insideEpisode,
+} from "../../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import { COMMITTEE } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 import { rounded } from "./losses.ts";
 
 /** A named part of the rows. */

@@ -1,13 +1,23 @@
-import { prAucDifference } from "../../metrics/bootstrap.ts";
-import { calibrationLine, reliability } from "../../metrics/calibration.ts";
-import { dieboldMariano } from "../../metrics/diebold-mariano.ts";
-import { brierSkill, logSkill, mean, squaredErrors } from "../../metrics/probability.ts";
-import { averagePrecision, precisionRecall, rank, rocAuc } from "../../metrics/ranking.ts";
-import type { Ranking } from "../../metrics/ranking.ts";
-import { countEpisodes, eventsOf, said } from "../sample.ts";
-import type { Sample } from "../sample.ts";
-import { COMMITTEE } from "../subjects.ts";
-import type { Subject } from "../subjects.ts";
+import { prAucDifference } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import { calibrationLine, reliability } from "../../../scripts/evaluation/metrics/calibration.ts";
+import { dieboldMariano } from "../../../scripts/evaluation/metrics/diebold-mariano.ts";
+import {
+  brierSkill,
+  logSkill,
+  mean,
+  squaredErrors,
+} from "../../../scripts/evaluation/metrics/probability.ts";
+import {
+  averagePrecision,
+  precisionRecall,
+  rank,
+  rocAuc,
+} from "../../../scripts/evaluation/metrics/ranking.ts";
+import type { Ranking } from "../../../scripts/evaluation/metrics/ranking.ts";
+import { countEpisodes, eventsOf, said } from "../../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import { COMMITTEE } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 import { compareLosses, rounded } from "./losses.ts";
 import type { Lost } from "./losses.ts";
 

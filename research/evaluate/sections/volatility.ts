@@ -1,9 +1,9 @@
-import { blocksOf } from "../../metrics/bootstrap.ts";
-import { qlike, twcrps } from "../../metrics/losses.ts";
-import { pick } from "../sample.ts";
-import type { Sample } from "../sample.ts";
-import { COMMITTEE } from "../subjects.ts";
-import type { Subject } from "../subjects.ts";
+import { blocksOf } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import { qlike, twcrps } from "../../../scripts/evaluation/metrics/losses.ts";
+import { pick } from "../../../scripts/evaluation/sample.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import { COMMITTEE } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 import { compareLosses } from "./losses.ts";
 import type { Slice } from "./slices.ts";
 

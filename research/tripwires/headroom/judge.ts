@@ -1,5 +1,5 @@
-import { MIN_BLOCKS, interval } from "../../metrics/bootstrap.ts";
-import type { Blocks, Interval } from "../../metrics/bootstrap.ts";
+import { MIN_BLOCKS, interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import type { Blocks, Interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 import type { CapRule, Reserve } from "../caps.ts";
 import type { AdaptiveRule, HeadroomPolicy } from "./replay.ts";
 import { splitIntoBlocks, sumTallies, tallyPolicy } from "./tally.ts";

@@ -1,5 +1,5 @@
 import { table } from "../../../scripts/command-line/report.ts";
-import { changeWithin, num, percent, usd } from "../../cells.ts";
+import { changeWithin, num, percent, usd } from "../../../scripts/evaluation/cells.ts";
 import { BUDGET_SHARE, EXAMPLE, TRIED } from "./judge.ts";
 import type { Comparison } from "./judge.ts";
 import type { AdaptiveRule } from "./replay.ts";

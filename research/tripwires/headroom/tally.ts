@@ -1,5 +1,5 @@
-import { blocksOf } from "../../metrics/bootstrap.ts";
-import type { Blocks } from "../../metrics/bootstrap.ts";
+import { blocksOf } from "../../../scripts/evaluation/metrics/bootstrap.ts";
+import type { Blocks } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 import type { Reserve } from "../caps.ts";
 import { playCap } from "./replay.ts";
 import type { HeadroomPolicy } from "./replay.ts";

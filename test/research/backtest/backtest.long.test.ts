@@ -4,7 +4,7 @@ import type { CrisisResult } from "../../../research/backtest/backtest.ts";
 import { crisesByRule } from "../../../research/backtest/crises.ts";
 import { capacityShares } from "../../../research/backtest/judge/curve.ts";
 import { groupsOf } from "../../../research/backtest/judge/compare.ts";
-import { ResearchError } from "../../../research/errors.ts";
+import { EvaluationError } from "../../../scripts/evaluation/errors.ts";
 import { anchorsOf } from "../../../research/backtest/anchors.ts";
 import { staticPaths } from "../../../research/backtest/lending/ratios.ts";
 import { windowOf } from "../../../research/backtest/window.ts";
@@ -13,7 +13,7 @@ import { jsonOf } from "../../../research/backtest/report/json.ts";
 import { drawCurves, reportOf } from "../../../research/backtest/report/page.ts";
 import { playDraws } from "../../../research/backtest/replay.ts";
 import { readParameters } from "../../../scripts/deploy/parameters.ts";
-import { readForecasters } from "../../../research/forecast/manifest.ts";
+import { readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
 import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
 
 describe("backtestCrisis", function () {
@@ -97,7 +97,7 @@ describe("playDraws", function () {
     const error: unknown = await playDraws({ window, anchors, paths: short }, 1).catch(
       (cause: unknown) => cause,
     );
-    expect(error).to.be.instanceOf(ResearchError).with.property("code", "THREAD_FAILED");
-    expect((error as ResearchError).message).to.contain("A thread failed: A side has no ratio for hour");
+    expect(error).to.be.instanceOf(EvaluationError).with.property("code", "THREAD_FAILED");
+    expect((error as EvaluationError).message).to.contain("A thread failed: A side has no ratio for hour");
   });
 });

@@ -6,7 +6,7 @@ import { studyLoans } from "../../../research/backtest/loans/study.ts";
 import type { LoansDeps, LoansStudy } from "../../../research/backtest/loans/study.ts";
 import { distinct, readExamples } from "../../../research/bands/examples.ts";
 import { RULE_UNTIL } from "../../../research/bands/years.ts";
-import { readForecasters } from "../../../research/forecast/manifest.ts";
+import { readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
 import { readArguments } from "../../../committee/lib/command-line/command.ts";
 import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";

@@ -4,7 +4,7 @@ import { backtestCrisis } from "../../../research/backtest/backtest.ts";
 import { crisesByRule } from "../../../research/backtest/crises.ts";
 import { ratioPaths, reversalsOf } from "../../../research/backtest/lending/ratios.ts";
 import { judgeWaits, waitsOf, waitsReport } from "../../../research/backtest/waits.ts";
-import { readForecasters } from "../../../research/forecast/manifest.ts";
+import { readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
 import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
 import { ANCHORS } from "../../fixtures/lendingStage.ts";
 

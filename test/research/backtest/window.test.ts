@@ -5,8 +5,8 @@ import { crisesByRule, namedCrises } from "../../../research/backtest/crises.ts"
 import { ResearchError } from "../../../research/errors.ts";
 import { LEAD_IN_DAYS, windowOf } from "../../../research/backtest/window.ts";
 import { readArguments, UsageError } from "../../../committee/lib/command-line/command.ts";
-import { readForecasters } from "../../../research/forecast/manifest.ts";
-import type { Forecaster } from "../../../research/forecast/manifest.ts";
+import { readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
+import type { Forecaster } from "../../../scripts/evaluation/forecast/manifest.ts";
 import { CRASH, aCrashHistory } from "../../fixtures/crashHistory.ts";
 import { aPriceHistory, closesWith, START } from "../evaluate/aSample.ts";
 

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { compareCandidates } from "../../../research/candidates/compare.ts";
-import type { Forecast } from "../../../research/forecast/forecast.ts";
-import { CANDIDATES_FOLDER, readForecasters } from "../../../research/forecast/manifest.ts";
-import type { Forecaster } from "../../../research/forecast/manifest.ts";
+import type { Forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import { CANDIDATES_FOLDER, readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
+import type { Forecaster } from "../../../scripts/evaluation/forecast/manifest.ts";
 import { anOutcomeHistory, breathing, sampleOfAll } from "../evaluate/aSample.ts";
 
 const HOURS = 6_000;

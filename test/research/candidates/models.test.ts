@@ -10,7 +10,7 @@ import {
 } from "../../../committee/scoring/inference/manifest.ts";
 import { loadModel, readMemberFile } from "../../../committee/scoring/inference/model.ts";
 import { openUnverified, weightTensors } from "../../../research/explain/randomise.ts";
-import { logit } from "../../../research/metrics/probability.ts";
+import { logit } from "../../../scripts/evaluation/metrics/probability.ts";
 import { vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 

@@ -1,7 +1,7 @@
-import type { Sample } from "../../../research/evaluate/sample.ts";
-import { sampleOf } from "../../../research/evaluate/sample.ts";
-import type { Subject, SubjectKind } from "../../../research/evaluate/subjects.ts";
-import type { AssetHistory, History } from "../../../research/forecast/history.ts";
+import type { Sample } from "../../../scripts/evaluation/sample.ts";
+import { sampleOf } from "../../../scripts/evaluation/sample.ts";
+import type { Subject, SubjectKind } from "../../../scripts/evaluation/subjects.ts";
+import type { AssetHistory, History } from "../../../scripts/evaluation/forecast/history.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 
 export const START = Date.UTC(2024, 0, 1) / 1000;

@@ -9,15 +9,15 @@ import {
 import type { AlarmTruth } from "../../../research/evaluate/alarms/judge.ts";
 import { choose } from "../../../research/evaluate/alarms/choose.ts";
 import { heldBackAt } from "../../../research/evaluate/sections/held-back.ts";
-import { marketEvents } from "../../../research/evaluate/sample.ts";
+import { marketEvents } from "../../../scripts/evaluation/sample.ts";
 import { ResearchError } from "../../../research/errors.ts";
 import { judgeRandomAlarms } from "../../../research/evaluate/alarms/random.ts";
 import { readReference } from "../../../research/evaluate/alarms/reference.ts";
-import { marketIndex } from "../../../research/forecast/crises.ts";
-import type { Crisis } from "../../../research/forecast/crises.ts";
-import { readForecasters } from "../../../research/forecast/manifest.ts";
-import type { Forecast } from "../../../research/forecast/forecast.ts";
-import type { ForecastManifest } from "../../../research/forecast/manifest.ts";
+import { marketIndex } from "../../../scripts/evaluation/forecast/crises.ts";
+import type { Crisis } from "../../../scripts/evaluation/forecast/crises.ts";
+import { readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
+import type { Forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import type { ForecastManifest } from "../../../scripts/evaluation/forecast/manifest.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { aPriceHistory, closesWith, START } from "./aSample.ts";
 

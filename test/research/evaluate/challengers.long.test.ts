@@ -6,11 +6,11 @@ import { judgeDistribution, judgeVolatility } from "../../../research/evaluate/s
 import { judgeLeftOut } from "../../../research/evaluate/sections/leave-one-out.ts";
 import { judgeQuantiles } from "../../../research/evaluate/sections/quantiles.ts";
 import { judgeThreshold } from "../../../research/evaluate/sections/thresholds.ts";
-import { COMMITTEE, subjectsOf } from "../../../research/evaluate/subjects.ts";
-import { forecast } from "../../../research/forecast/forecast.ts";
-import { CHALLENGERS_FOLDER, readForecasters } from "../../../research/forecast/manifest.ts";
-import { usableRows } from "../../../research/forecast/rows.ts";
-import { aHistory } from "../forecast/aHistory.ts";
+import { COMMITTEE, subjectsOf } from "../../../scripts/evaluation/subjects.ts";
+import { forecast } from "../../../scripts/evaluation/forecast/forecast.ts";
+import { CHALLENGERS_FOLDER, readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
+import { usableRows } from "../../../scripts/evaluation/forecast/rows.ts";
+import { aHistory } from "../../scripts/evaluation/forecast/aHistory.ts";
 import { anOutcomeHistory, aSubject, breathing, sampleOfAll } from "./aSample.ts";
 
 const HOURS = 4_000;

@@ -9,7 +9,7 @@ import { evaluateCommand } from "../../../research/evaluate/arguments.ts";
 import type { EvaluateOptions } from "../../../research/evaluate/arguments.ts";
 import type { EvaluationResult } from "../../../research/evaluate/run.ts";
 import { PRICE_FILE } from "../../../scripts/market-data/closes.ts";
-import { aPriceTable } from "../forecast/aHistory.ts";
+import { aPriceTable } from "../../scripts/evaluation/forecast/aHistory.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..", "..");
 const HOURS = 2_600;

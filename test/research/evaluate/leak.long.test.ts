@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { FEATURE_COUNT, featureIndex } from "../../../committee/scoring/features/schema.ts";
 import { findLeaks } from "../../../research/evaluate/leak.ts";
-import { readForecasters, MEMBERS_FOLDER } from "../../../research/forecast/manifest.ts";
-import { historyOf } from "../../../research/forecast/history.ts";
+import { readForecasters, MEMBERS_FOLDER } from "../../../scripts/evaluation/forecast/manifest.ts";
+import { historyOf } from "../../../scripts/evaluation/forecast/history.ts";
 import type { HistoryBuilder } from "../../../research/evaluate/leak.ts";
-import { aPriceTable } from "../forecast/aHistory.ts";
+import { aPriceTable } from "../../scripts/evaluation/forecast/aHistory.ts";
 
 const HOURS = 1_450;
 

@@ -1,12 +1,12 @@
 import { expect } from "chai";
-import { countEpisodes, eventsOf, insideEpisode } from "../../../research/evaluate/sample.ts";
+import { countEpisodes, eventsOf, insideEpisode } from "../../../scripts/evaluation/sample.ts";
 import { judgeShuffled, correlateCorrections } from "../../../research/evaluate/sections/controls.ts";
 import { judgeDistribution, judgeVolatility } from "../../../research/evaluate/sections/volatility.ts";
 import { judgeQuantiles } from "../../../research/evaluate/sections/quantiles.ts";
 import { byAsset, byPhase, byYear, judgeSlices } from "../../../research/evaluate/sections/slices.ts";
 import { judgeThreshold } from "../../../research/evaluate/sections/thresholds.ts";
-import { COMMITTEE } from "../../../research/evaluate/subjects.ts";
-import type { Subject } from "../../../research/evaluate/subjects.ts";
+import { COMMITTEE } from "../../../scripts/evaluation/subjects.ts";
+import type { Subject } from "../../../scripts/evaluation/subjects.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { anOutcomeHistory, aSubject, breathing, sampleOfAll, START } from "./aSample.ts";
 

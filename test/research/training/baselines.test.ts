@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
 import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
-import { BASELINES_FOLDER, readForecastManifest } from "../../../research/forecast/manifest.ts";
-import { usableRows, windows } from "../../../research/forecast/rows.ts";
+import { BASELINES_FOLDER, readForecastManifest } from "../../../scripts/evaluation/forecast/manifest.ts";
+import { usableRows, windows } from "../../../scripts/evaluation/forecast/rows.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { aHistory, FIRST_HOUR } from "../forecast/aHistory.ts";
+import { aHistory, FIRST_HOUR } from "../../scripts/evaluation/forecast/aHistory.ts";
 import { vectorWindow } from "../../committee/scoring/inference/fixtures.ts";
 
 const IDS = [

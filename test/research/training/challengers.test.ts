@@ -10,7 +10,7 @@ import {
   CHALLENGERS_FOLDER,
   readForecasters,
   readForecastManifest,
-} from "../../../research/forecast/manifest.ts";
+} from "../../../scripts/evaluation/forecast/manifest.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { readVector } from "../../committee/scoring/features/vector.ts";
 import { modelError } from "../../committee/scoring/inference/fixtures.ts";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { repairSeries } from "../../../research/dataset/asset-series.ts";
-import { labelSeries } from "../../../research/dataset/labels.ts";
+import { repairSeries } from "../../../scripts/evaluation/forecast/asset-series.ts";
+import { labelSeries } from "../../../scripts/evaluation/forecast/labels.ts";
 import { syntheticPath } from "../../committee/scoring/features/synthetic.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 

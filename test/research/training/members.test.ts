@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { readFileSync } from "node:fs";
-import { MEMBERS_FOLDER, readForecasters } from "../../../research/forecast/manifest.ts";
+import { MEMBERS_FOLDER, readForecasters } from "../../../scripts/evaluation/forecast/manifest.ts";
 
 describe("members", () => {
   it("stand in the table of docs/models.md with their hash and the crises that they did not train on", () => {

@@ -1,7 +1,7 @@
 import { readParameters } from "../../../../scripts/deploy/parameters.ts";
 import { crisesByRule } from "../../../../research/backtest/crises.ts";
 import { prepare } from "../../../../research/backtest/protection/play.ts";
-import { readForecasters } from "../../../../research/forecast/manifest.ts";
+import { readForecasters } from "../../../../scripts/evaluation/forecast/manifest.ts";
 import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
 
 export const HOUR = 3_600;

@@ -10,7 +10,7 @@ import { replayJsonOf } from "../../../../research/backtest/report/json.ts";
 import { replayReport } from "../../../../research/backtest/report/replay-page.ts";
 import type { HourScore } from "../../../../research/backtest/steward.ts";
 import { readParameters } from "../../../../scripts/deploy/parameters.ts";
-import { readForecasters } from "../../../../research/forecast/manifest.ts";
+import { readForecasters } from "../../../../scripts/evaluation/forecast/manifest.ts";
 import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
 import { expectNearly } from "../../../fixtures/nearly.ts";
 

@@ -6,8 +6,8 @@ import { thresholdsOf } from "../../../../research/backtest/anchors.ts";
 import { namedCrises } from "../../../../research/backtest/crises.ts";
 import { eventsOf, heldOutParameters, ruleScores } from "../../../../research/backtest/replays/rule.ts";
 import { REPLAYED } from "../../../../research/backtest/replays/windows.ts";
-import { openHistory } from "../../../../research/forecast/history.ts";
-import { readForecasters } from "../../../../research/forecast/manifest.ts";
+import { openHistory } from "../../../../scripts/evaluation/forecast/history.ts";
+import { readForecasters } from "../../../../scripts/evaluation/forecast/manifest.ts";
 import { CRASH, aCrashHistory } from "../../../fixtures/crashHistory.ts";
 import { DATA, describeWithData } from "../../../fixtures/withData.ts";
 

@@ -1,6 +1,6 @@
-import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { RollingMax } from "../../committee/scoring/features/series.ts";
-import { MARKET_ASSETS } from "../../scripts/market-data/panel.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { RollingMax } from "../../../committee/scoring/features/series.ts";
+import { MARKET_ASSETS } from "../../market-data/panel.ts";
 import type { History } from "./history.ts";
 
 /** The market's index, hour by hour: mean log close of bitcoin and ether; NaN where one is unknown for over a day. */

@@ -1,7 +1,7 @@
-import type { HourlyCloses } from "../../../scripts/market-data/hour-grid.ts";
-import { historyOf } from "../../../research/forecast/history.ts";
-import type { History } from "../../../research/forecast/history.ts";
-import { seededRandom } from "../../committee/scoring/features/synthetic.ts";
+import type { HourlyCloses } from "../../../../scripts/market-data/hour-grid.ts";
+import { historyOf } from "../../../../scripts/evaluation/forecast/history.ts";
+import type { History } from "../../../../scripts/evaluation/forecast/history.ts";
+import { seededRandom } from "../../../committee/scoring/features/synthetic.ts";
 
 export const FIRST_HOUR = 1_600_002_000;
 

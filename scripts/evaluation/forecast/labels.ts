@@ -1,4 +1,4 @@
-import { RollingMax } from "../../committee/scoring/features/series.ts";
+import { RollingMax } from "../../../committee/scoring/features/series.ts";
 
 /** What came after an hour. Null where the hour or any hour of the horizon has no price: nothing is filled. */
 export interface Labels {

@@ -1,7 +1,7 @@
 // Deprecated: only the challenger joint-transformer needs this file.
-import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
-import { checkProbabilities, FAR_OUTPUT } from "../../committee/scoring/inference/model.ts";
-import { openRuntime } from "../../committee/scoring/inference/runtime.ts";
+import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
+import { checkProbabilities, FAR_OUTPUT } from "../../../committee/scoring/inference/model.ts";
+import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
 import type { History } from "./history.ts";
 import type { Forecaster } from "./manifest.ts";
 import { completeWindows, writeWindow } from "./rows.ts";

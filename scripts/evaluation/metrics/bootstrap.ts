@@ -1,4 +1,4 @@
-import { createRandom } from "../../scripts/simulation/random.ts";
+import { createRandom } from "../../simulation/random.ts";
 import { averagePrecision } from "./ranking.ts";
 import type { Ranking } from "./ranking.ts";
 

@@ -7,8 +7,8 @@ import {
   prAucDifference,
   quantileOf,
   ratioWithin,
-} from "../../../research/metrics/bootstrap.ts";
-import { calibrationLine, reliability } from "../../../research/metrics/calibration.ts";
+} from "../../../../scripts/evaluation/metrics/bootstrap.ts";
+import { calibrationLine, reliability } from "../../../../scripts/evaluation/metrics/calibration.ts";
 import {
   correlation,
   rankCorrelation,
@@ -16,8 +16,8 @@ import {
   precisionRecall,
   rank,
   rocAuc,
-} from "../../../research/metrics/ranking.ts";
-import { dieboldMariano } from "../../../research/metrics/diebold-mariano.ts";
+} from "../../../../scripts/evaluation/metrics/ranking.ts";
+import { dieboldMariano } from "../../../../scripts/evaluation/metrics/diebold-mariano.ts";
 import {
   qlike,
   twcrps,
@@ -25,9 +25,15 @@ import {
   fallAtLevel,
   pinball,
   quantiles,
-} from "../../../research/metrics/losses.ts";
-import { brier, brierSkill, logit, logLoss, logSkill } from "../../../research/metrics/probability.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
+} from "../../../../scripts/evaluation/metrics/losses.ts";
+import {
+  brier,
+  brierSkill,
+  logit,
+  logLoss,
+  logSkill,
+} from "../../../../scripts/evaluation/metrics/probability.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
 
 const floats = (...values: number[]): Float64Array => Float64Array.from(values);
 const bits = (...values: number[]): Uint8Array => Uint8Array.from(values);

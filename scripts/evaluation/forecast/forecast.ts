@@ -36,7 +36,7 @@ const BATCH_ROWS = 512;
 
 /**
  * Runs the models over rows in threads: the history is shared memory, each window is gathered once for all models of its
- * shape. Results do not depend on the number of threads. Throws ResearchError when a model fails.
+ * shape. Results do not depend on the number of threads. Throws EvaluationError when a model fails.
  */
 export async function forecast(
   history: History,

@@ -1,13 +1,13 @@
-import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
-import { assetSeries, replayEngine } from "../dataset/asset-series.ts";
-import type { AssetSeries, SeriesFaults } from "../dataset/asset-series.ts";
-import type { Labels } from "../dataset/labels.ts";
-import { MARKET_ASSETS, PANEL } from "../../scripts/market-data/panel.ts";
-import { readCloses } from "../../scripts/market-data/closes.ts";
-import type { MarketCloses } from "../../scripts/market-data/closes.ts";
-import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
-import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { ResearchError } from "../errors.ts";
+import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
+import { assetSeries, replayEngine } from "./asset-series.ts";
+import type { AssetSeries, SeriesFaults } from "./asset-series.ts";
+import type { Labels } from "./labels.ts";
+import { MARKET_ASSETS, PANEL } from "../../market-data/panel.ts";
+import { readCloses } from "../../market-data/closes.ts";
+import type { MarketCloses } from "../../market-data/closes.ts";
+import type { HourlyCloses } from "../../market-data/hour-grid.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { EvaluationError } from "../errors.ts";
 
 /** One asset over the history's hours. Every array has one entry an hour; NaN says that the hour has none. */
 export interface AssetHistory {
@@ -46,7 +46,7 @@ export function readPanelCloses(folder: string, panel = PANEL): MarketCloses {
   return { ...found, notices: [...found.notices, ...notices] };
 }
 
-/** Reads a data folder and runs the node's own feature engine over its closes. Throws MarketDataError and ResearchError. */
+/** Reads a data folder and runs the node's own feature engine over its closes. Throws MarketDataError and EvaluationError. */
 export function openHistory(folder: string, panel = PANEL): History {
   const prices = readPanelCloses(folder, panel);
   const history = historyOf(prices);
@@ -54,7 +54,7 @@ export function openHistory(folder: string, panel = PANEL): History {
 }
 
 /**
- * The same from closes as they stand in a data folder, which are not changed. Throws ResearchError where neither of the
+ * The same from closes as they stand in a data folder, which are not changed. Throws EvaluationError where neither of the
  * market's assets has one.
  */
 export function historyOf(prices: HourlyCloses): History {
@@ -62,7 +62,7 @@ export function historyOf(prices: HourlyCloses): History {
   const filled = symbols.filter((symbol) => prices.closes.get(symbol)?.some((close) => close !== null));
   if (!MARKET_ASSETS.some((asset) => filled.includes(asset))) {
     const message = `There is no asset to forecast: hourly closes of ${MARKET_ASSETS.join(" or ")} are needed at least.`;
-    throw new ResearchError("FORECAST_NO_ASSETS", message);
+    throw new EvaluationError("FORECAST_NO_ASSETS", message);
   }
   const series = filled.map((symbol) => withRows(assetSeries(prices, symbol), prices.hours));
   replayEngine(series, prices, ({ features }, i, row) => {

@@ -1,4 +1,4 @@
-import { normalCdf } from "../../scripts/market-data/normal.ts";
+import { normalCdf } from "../../market-data/normal.ts";
 import { mean } from "./probability.ts";
 
 /**

@@ -1,5 +1,5 @@
-import { probabilityAt, toScoreBps } from "../../committee/scoring/inference/score.ts";
-import { weightedMedian } from "../../committee/consensus/quorum/aggregate.ts";
+import { probabilityAt, toScoreBps } from "../../../committee/scoring/inference/score.ts";
+import { weightedMedian } from "../../../committee/consensus/quorum/aggregate.ts";
 import type { Forecast } from "./forecast.ts";
 
 const FULL_BPS = 10_000;

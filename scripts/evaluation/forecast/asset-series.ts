@@ -1,8 +1,8 @@
-import { HOUR_S } from "../../scripts/market-data/hours.ts";
-import { createFeatureEngine } from "../../committee/scoring/features/engine.ts";
+import { HOUR_S } from "../../market-data/hours.ts";
+import { createFeatureEngine } from "../../../committee/scoring/features/engine.ts";
 import { labelSeries } from "./labels.ts";
-import { MARKET_ASSETS } from "../../scripts/market-data/panel.ts";
-import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
+import { MARKET_ASSETS } from "../../market-data/panel.ts";
+import type { HourlyCloses } from "../../market-data/hour-grid.ts";
 
 /** One asset on the hours of a price table. */
 export type AssetSeries = ReturnType<typeof assetSeries>;

@@ -1,9 +1,9 @@
 // Runs models over rows of a history on a thread of its own.
 import { workerData } from "node:worker_threads";
-import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
-import { checkProbabilities, FAR_OUTPUT } from "../../committee/scoring/inference/model.ts";
-import { openRuntime } from "../../committee/scoring/inference/runtime.ts";
-import type { Runtime } from "../../committee/scoring/inference/runtime.ts";
+import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
+import { checkProbabilities, FAR_OUTPUT } from "../../../committee/scoring/inference/model.ts";
+import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
+import type { Runtime } from "../../../committee/scoring/inference/runtime.ts";
 import { answerJobs } from "../threads.ts";
 import type { ThreadData, ThreadOutputs } from "./forecast.ts";
 import type { ForecastManifest } from "./manifest.ts";

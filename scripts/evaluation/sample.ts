@@ -1,10 +1,10 @@
-import { HOUR_S } from "../../scripts/market-data/hours.ts";
+import { HOUR_S } from "../market-data/hours.ts";
 import { RollingMax } from "../../committee/scoring/features/series.ts";
-import type { History } from "../forecast/history.ts";
-import type { Rows } from "../forecast/rows.ts";
-import { blocksOf } from "../metrics/bootstrap.ts";
-import type { Blocks } from "../metrics/bootstrap.ts";
-import { labelSeries } from "../dataset/labels.ts";
+import type { History } from "./forecast/history.ts";
+import type { Rows } from "./forecast/rows.ts";
+import { blocksOf } from "./metrics/bootstrap.ts";
+import type { Blocks } from "./metrics/bootstrap.ts";
+import { labelSeries } from "./forecast/labels.ts";
 
 const FULL_BPS = 10_000;
 const DAY = 24;

@@ -1,7 +1,7 @@
-import type { WindowShape } from "../../committee/scoring/features/engine.ts";
+import type { WindowShape } from "../../../committee/scoring/features/engine.ts";
 import { hourIndex } from "./history.ts";
 import type { History } from "./history.ts";
-import { FEATURE_COUNT } from "../../committee/scoring/features/schema.ts";
+import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
 
 /** Asset-hours, asset after asset and hours rising within one: index of the asset, index of the hour. */
 export interface Rows {

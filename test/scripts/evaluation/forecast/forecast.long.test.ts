@@ -1,15 +1,15 @@
 import { expect } from "chai";
-import { createFeatureEngine } from "../../../committee/scoring/features/engine.ts";
-import { loadModel } from "../../../committee/scoring/inference/model.ts";
-import { probabilityAt, toScoreBps } from "../../../committee/scoring/inference/score.ts";
-import { aggregate } from "../../../committee/consensus/quorum/aggregate.ts";
-import { committeeAt, probabilitiesAt } from "../../../research/forecast/committee.ts";
-import { ResearchError } from "../../../research/errors.ts";
-import { forecast } from "../../../research/forecast/forecast.ts";
-import { MEMBERS_FOLDER, readForecasters } from "../../../research/forecast/manifest.ts";
-import { historyOf } from "../../../research/forecast/history.ts";
-import { usableRows, completeWindows, windows } from "../../../research/forecast/rows.ts";
-import { modelError, withModelCopy } from "../../committee/scoring/inference/fixtures.ts";
+import { createFeatureEngine } from "../../../../committee/scoring/features/engine.ts";
+import { loadModel } from "../../../../committee/scoring/inference/model.ts";
+import { probabilityAt, toScoreBps } from "../../../../committee/scoring/inference/score.ts";
+import { aggregate } from "../../../../committee/consensus/quorum/aggregate.ts";
+import { committeeAt, probabilitiesAt } from "../../../../scripts/evaluation/forecast/committee.ts";
+import { EvaluationError } from "../../../../scripts/evaluation/errors.ts";
+import { forecast } from "../../../../scripts/evaluation/forecast/forecast.ts";
+import { MEMBERS_FOLDER, readForecasters } from "../../../../scripts/evaluation/forecast/manifest.ts";
+import { historyOf } from "../../../../scripts/evaluation/forecast/history.ts";
+import { usableRows, completeWindows, windows } from "../../../../scripts/evaluation/forecast/rows.ts";
+import { modelError, withModelCopy } from "../../../committee/scoring/inference/fixtures.ts";
 import { aHistory, aPriceTable, FIRST_HOUR } from "./aHistory.ts";
 import { join } from "node:path";
 
@@ -59,7 +59,7 @@ describe("historyOf", () => {
   it("needs a market asset", () => {
     const table = aPriceTable(900);
     const closes = new Map([["LINK", table.closes.get("LINK")!]]);
-    expect(() => historyOf({ ...table, closes })).to.throw(ResearchError, /BTC or ETH/);
+    expect(() => historyOf({ ...table, closes })).to.throw(EvaluationError, /BTC or ETH/);
   });
 });
 
@@ -147,6 +147,6 @@ describe("forecast", function () {
       const error = await modelError(Promise.resolve().then(() => readForecasters(parent, null)));
       expect(error.code).to.equal("MODEL_SHA256_MISMATCH");
     });
-    expect(() => readForecasters("nowhere", null)).to.throw(ResearchError, /There is no model in nowhere/);
+    expect(() => readForecasters("nowhere", null)).to.throw(EvaluationError, /There is no model in nowhere/);
   });
 });

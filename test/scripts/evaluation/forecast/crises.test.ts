@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { findCrises, knownCrises, marketIndex } from "../../../research/forecast/crises.ts";
-import { expectNearly } from "../../fixtures/nearly.ts";
-import { aPriceHistory, closesWith, START } from "../evaluate/aSample.ts";
+import { findCrises, knownCrises, marketIndex } from "../../../../scripts/evaluation/forecast/crises.ts";
+import { expectNearly } from "../../../fixtures/nearly.ts";
+import { aPriceHistory, closesWith, START } from "../../../research/evaluate/aSample.ts";
 
 const HOURS = 1_000;
 

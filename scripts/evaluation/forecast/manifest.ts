@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { modelFields, readManifest, readManifestOf } from "../../committee/scoring/inference/manifest.ts";
-import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
-import { ResearchError } from "../errors.ts";
+import { modelFields, readManifest, readManifestOf } from "../../../committee/scoring/inference/manifest.ts";
+import { readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
+import { EvaluationError } from "../errors.ts";
 
 export type ForecasterKind = "member" | "baseline" | "challenger";
 
@@ -35,7 +35,7 @@ export function readForecastManifest(folder: string, kind: ForecasterKind): Fore
   return readManifestOf(manifestSchema.extend({ kind: z.literal(kind) }), folder);
 }
 
-const ROOT = join(import.meta.dirname, "..", "..");
+const ROOT = join(import.meta.dirname, "../../..");
 export const MEMBERS_FOLDER: string = join(ROOT, "committee", "models");
 export const CANDIDATES_FOLDER: string = join(ROOT, "committee", "candidates");
 export const BASELINES_FOLDER: string = join(ROOT, "research", "models", "baselines");
@@ -51,7 +51,7 @@ export interface Forecaster {
 
 /**
  * Reads and verifies every member, the baselines unless their folder is null, and the challengers where their folder is
- * named. Throws ModelError or ResearchError: a missing folder or a changed model is refused, never left out in silence.
+ * named. Throws ModelError or EvaluationError: a missing folder or a changed model is refused, never left out in silence.
  */
 export function readForecasters(
   members = MEMBERS_FOLDER,
@@ -64,7 +64,7 @@ export function readForecasters(
     ...(challengers === undefined ? [] : readFolder(challengers, "challenger")),
   ];
   if (found.some(({ kind }) => kind === "member")) return found;
-  throw new ResearchError(
+  throw new EvaluationError(
     "FORECAST_NO_MODELS",
     `There is no model in ${members}: restore it from the repository or train the members.`,
     { members },
@@ -74,7 +74,7 @@ export function readForecasters(
 function readFolder(folder: string, kind: ForecasterKind): Forecaster[] {
   if (!existsSync(folder)) {
     const message = `There is no model in ${folder}: restore it from the repository or train the ${kind}s.`;
-    throw new ResearchError("FORECAST_NO_MODELS", message, { folder });
+    throw new EvaluationError("FORECAST_NO_MODELS", message, { folder });
   }
 
   const ids = readdirSync(folder).filter((id) => existsSync(join(folder, id, "manifest.json")));
@@ -82,7 +82,7 @@ function readFolder(folder: string, kind: ForecasterKind): Forecaster[] {
     const manifest = readForecastManifest(join(folder, id), kind);
     if (manifest.id !== id) {
       const message = `The manifest in ${join(folder, id)} says that it is ${manifest.id}: rename the folder or restore it.`;
-      throw new ResearchError("FORECAST_MANIFEST_INVALID", message, { id });
+      throw new EvaluationError("FORECAST_MANIFEST_INVALID", message, { id });
     }
     return { id, kind, manifest, bytes: readVerifiedModel(join(folder, id), manifest) };
   });

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { parentPort, Worker } from "node:worker_threads";
-import { messageOf } from "../committee/lib/errors.ts";
-import { ResearchError } from "./errors.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { EvaluationError } from "./errors.ts";
 
 const MAX_THREADS = Math.min(availableParallelism(), 8);
 
@@ -14,7 +14,7 @@ interface ThreadOptions<Job> {
 
 /**
  * Has threads that run a file answer jobs, each the next one when it is ready. The answers stand in the order of the jobs,
- * whatever the number of threads. Throws ResearchError where one fails.
+ * whatever the number of threads. Throws EvaluationError where one fails.
  */
 export async function inThreads<Job, Answer>(
   file: URL,
@@ -33,7 +33,7 @@ export async function inThreads<Job, Answer>(
         done?.(job);
       }
     } catch (error) {
-      throw new ResearchError("THREAD_FAILED", `A thread failed: ${messageOf(error)}`);
+      throw new EvaluationError("THREAD_FAILED", `A thread failed: ${messageOf(error)}`);
     } finally {
       await worker.terminate();
     }

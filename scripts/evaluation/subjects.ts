@@ -1,7 +1,7 @@
-import { committeeAt, medianOf, probabilitiesAt } from "../forecast/committee.ts";
-import type { Horizon } from "../forecast/committee.ts";
-import type { Forecast } from "../forecast/forecast.ts";
-import { quantiles } from "../metrics/losses.ts";
+import { committeeAt, medianOf, probabilitiesAt } from "./forecast/committee.ts";
+import type { Horizon } from "./forecast/committee.ts";
+import type { Forecast } from "./forecast/forecast.ts";
+import { quantiles } from "./metrics/losses.ts";
 
 export const COMMITTEE = "committee";
 
