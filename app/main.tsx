@@ -5,6 +5,7 @@ import { Account } from "./account.tsx";
 import { isOutdated, useNode, useRun, useTitle } from "./feeds.ts";
 import type { Feed, Shown } from "./feeds.ts";
 import { span, utc } from "./format.ts";
+import { InterruptedPayment } from "./open-payments.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
 import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
@@ -109,6 +110,7 @@ function Page(feed: Feed) {
       </header>
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
+        <InterruptedPayment />
         {isLoanFirst && content}
         <Trouble {...feed} isQuorumShown={isOverview} />
         {player?.run.head != null && (

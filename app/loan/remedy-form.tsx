@@ -1,4 +1,5 @@
 import { useId, useRef, useState } from "preact/hooks";
+import { followPayment, useIsInterrupted } from "../open-payments.tsx";
 import { Status, WalletChoice } from "../sending.tsx";
 import type { Sending } from "../wallet.ts";
 import { formatAmount, spellAmount } from "./amounts.ts";
@@ -50,10 +51,6 @@ interface FormProps extends RemediesView {
   readonly onClose: (news: string) => void;
 }
 
-const INTERRUPTED =
-  "A payment was interrupted. What your wallet has already may still go through, but this page sends no further step, and " +
-  "an approval alone pays nothing. Check your wallet before you pay again.";
-
 /** While the remedy is not offered, for example because the node is busy, the form keeps its amount and the sending waits. */
 export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
   const { pool, loan, targetHealth, offered, refusals } = view;
@@ -72,7 +69,7 @@ export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
     <FormPanel
       title={REMEDY_NAMES[opened.kind]}
       onClose={() => {
-        onClose(sender.isPending ? INTERRUPTED : "");
+        onClose("");
       }}
     >
       <fieldset disabled={sender.isPending}>
@@ -181,9 +178,6 @@ interface ConfirmationProps extends Omit<FormProps, "opened"> {
   readonly sender: ReturnType<typeof useOwnerButton>;
 }
 
-/** The loans with a payment whose end this tab has not seen. It outlasts the form, which stops watching when it closes. */
-const unsettled = new Set<string>();
-
 function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: ConfirmationProps) {
   const { remedy, units } = payment;
   const current = { ...previewRemedy(loan, remedy, units, targetHealth), batch: planPayment(payment) };
@@ -193,17 +187,11 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
   if (!sender.isPending) shown.current = current;
   const { figures, warning, batch } = shown.current;
 
-  const key = payment.owner + payment.pool;
-  const dismiss = (): void => {
-    unsettled.delete(key);
-    onClose("");
-  };
+  const isInterrupted = useIsInterrupted();
 
   const pay = async (sending: Sending): Promise<void> => {
-    unsettled.add(key);
-    await sendPayment(payment, sending).finally(() => {
-      if (sending.signal?.aborted !== true) unsettled.delete(key);
-    });
+    await followPayment(sendPayment(payment, sending), sending.signal);
+    if (sending.signal?.aborted === true) return;
 
     const isAll = remedy.kind === "repay" && units > BigInt(remedy.owed);
     onClose(
@@ -231,20 +219,15 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
       ) : (
         <p class="note">Connect the wallet of the loan's owner, or take the transactions from here.</p>
       )}
-      {sender.isPending && !sender.isBusy ? (
+      {sender.isPending ? (
         <p class="note">Keep this form open until the last step is confirmed.</p>
-      ) : unsettled.has(key) && !sender.isPending ? (
-        <>
-          <p class="problem">{INTERRUPTED}</p>
-          <button type="button" class="quiet" onClick={dismiss}>
-            I have checked my wallet
-          </button>
-        </>
+      ) : isInterrupted ? (
+        <p class="note">Answer the notice about the interrupted payment first.</p>
       ) : (
         sender.button(batch.name, pay)
       )}
       <Status news={sender.news} />
-      {!unsettled.has(key) && <CopyBatch {...owner} batch={batch} />}
+      {!sender.isPending && !isInterrupted && <CopyBatch {...owner} batch={batch} />}
     </>
   );
 }

@@ -18,32 +18,44 @@ async function connectStubborn(page: Page): Promise<void> {
 }
 
 describe("A loan in danger", () => {
-  it("offers no second payment while the wallet has not answered the first", () => {
-    const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(aSoldBorrower()) };
+  const exits: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+    "its form is closed": (page) => page.getByRole("button", { name: "Close" }).click(),
+    "the page is reloaded": (page) => page.reload(),
+    "its tab is left": async (page) => {
+      await page.getByRole("link", { name: "Votes" }).click();
+      await says(page, "A payment was interrupted");
+      await page.goBack();
+    },
+  };
 
-    return visit({ path: "loan", routes, prepare: connectStubborn }, async (page) => {
-      const payment = page.getByRole("button", { name: "Repay 1,701 USDC" });
-      await page.getByRole("button", { name: "Repay", exact: true }).click();
-      await payment.waitFor();
+  for (const [how, leave] of Object.entries(exits)) {
+    it(`says that a waiting payment is interrupted when ${how}, and offers no second one until that is answered`, () => {
+      const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(aSoldBorrower()) };
 
-      await page.evaluate("void (window.ethereum.request = () => new Promise(() => {}))");
-      await payment.click();
+      return visit({ path: "loan", routes, prepare: connectStubborn }, async (page) => {
+        const payment = page.getByRole("button", { name: "Repay 1,701 USDC" });
+        const answer = page.getByRole("button", { name: "I have checked my wallet" });
+        const openForm = (): Promise<void> =>
+          page.getByRole("button", { name: "Repay", exact: true }).click();
+        await openForm();
+        await payment.waitFor();
 
-      await says(page, "Keep this form open", 20_000);
-      expect(await payment.count()).to.equal(0);
-      expect(await page.getByText("I have checked my wallet").count()).to.equal(0);
+        await page.evaluate("void (window.ethereum.request = () => new Promise(() => {}))");
+        await payment.click();
+        await says(page, "Keep this form open");
+        expect([await payment.count(), await answer.count()]).to.deep.equal([0, 0]);
 
-      for (const name of ["Close", "Repay"]) {
-        await page.getByRole("button", { name, exact: true }).click();
+        await leave(page);
         await says(page, "an approval alone pays nothing");
-      }
-      expect(await payment.count()).to.equal(0);
+        await openForm();
+        await says(page, "Answer the notice");
+        expect(await payment.count()).to.equal(0);
 
-      for (const name of ["I have checked my wallet", "Repay"])
-        await page.getByRole("button", { name, exact: true }).click();
-      await payment.waitFor();
+        await answer.click();
+        await payment.waitFor();
+      });
     });
-  });
+  }
 
   it("leads with the latest sale, and offers the repayment that the reference price calls for", () => {
     let answer = aSoldBorrower();
