@@ -57,6 +57,8 @@ export async function serveRpc(source: RpcSource, port: number) {
       .then(async (body) => response.end(await answer(source, body)))
       .catch(() => response.destroy());
   });
+  // Only clients end idle connections. A busy chain would end one on which a request already waits.
+  server.keepAliveTimeout = 0;
   const sockets = new WebSocketServer({
     server,
     verifyClient: ({ req }: { readonly req: IncomingMessage }) => isFromThisMachine(req),
