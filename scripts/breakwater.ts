@@ -21,6 +21,7 @@ const COMMANDS: Readonly<
   keys: ["makes the keys of a new node", () => import("../committee/main.ts"), "keys"],
   config: ["writes node.json for a deployment", () => import("../committee/main.ts"), "config"],
   doctor: ["checks what a node needs", () => import("../committee/main.ts"), "doctor"],
+  judge: ["compares a model with the committee, and writes its card", () => import("./judge.ts")],
   downgrade: [
     "prepares a node's store for an earlier release",
     () => import("../committee/main.ts"),

@@ -1,5 +1,5 @@
 import { defineCommand, UsageError } from "../lib/command-line/command.ts";
-import { FILE, FOLDER, text, whole } from "../lib/command-line/values.ts";
+import { DAY, FILE, FOLDER, text, whole } from "../lib/command-line/values.ts";
 import { CONFIG, NODE, PARENT } from "./options.ts";
 
 /** The command line of `doctor`, which examines either a node or a model. */
@@ -26,6 +26,10 @@ docs/own-model.md is the guide.`,
       value: text("TEXT", 'the kind of model, such as "logistic regression"', /^\s*[^\s,]/),
       about: "the kind of model, for the manifest; the web app shows it up to the first comma",
     },
+    "trained-until": {
+      value: DAY,
+      about: "the last day of the data that the model was fitted or chosen on, for the manifest",
+    },
   },
   example: "--config node.json",
   read: ({
@@ -36,14 +40,16 @@ docs/own-model.md is the guide.`,
     "stride-hours": strideHours,
     out,
     architecture,
+    "trained-until": trainedUntil,
   }) => {
     if (passwordFile !== undefined && config === undefined)
       throw new UsageError("--password-file needs --config");
+    if (trainedUntil !== undefined && out === undefined) throw new UsageError("--trained-until needs --out");
 
     if (model !== undefined) {
       if (config !== undefined || testAlert)
         throw new UsageError("--model checks a model without a node: leave out --config and --test-alert");
-      return { model, strideHours, out: newFolderOf(out, architecture) };
+      return { model, strideHours, out: newFolderOf(out, architecture, trainedUntil) };
     }
 
     if ((strideHours ?? out ?? architecture) !== undefined) throw new UsageError("--model is missing");
@@ -52,10 +58,12 @@ docs/own-model.md is the guide.`,
   },
 });
 
-function newFolderOf(folder?: string, architecture?: string) {
+function newFolderOf(folder?: string, architecture?: string, trainedUntil?: number) {
   if (folder === undefined && architecture === undefined) return undefined;
   if (folder === undefined) throw new UsageError("--architecture needs --out");
   if (architecture === undefined)
     throw new UsageError('--out needs --architecture, such as --architecture "logistic regression"');
-  return { folder, architecture };
+  if (trainedUntil === undefined) return { folder, architecture };
+
+  return { folder, architecture, trainedUntil: new Date(trainedUntil * 1_000).toISOString().slice(0, 10) };
 }

@@ -9,6 +9,7 @@ import {
   forecasterIn,
   widthOf,
 } from "../scoring/inference/forecasters.ts";
+import { capAtOne } from "../scoring/inference/score.ts";
 import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import { merkleLeaf, merkleRoot } from "../lib/merkle.ts";
@@ -215,7 +216,7 @@ const modelOf = (
   manifest,
   async probabilities(windows) {
     const rows: Float64Array[] = [];
-    for (const window of windows) rows.push(Float64Array.from(await run(window, manifest, onnx)));
+    for (const window of windows) rows.push(Float64Array.from(await run(window, manifest, onnx), capAtOne));
     return rows;
   },
   async rerun(name, inputs) {

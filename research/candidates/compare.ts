@@ -1,24 +1,19 @@
 import { code, table } from "../../scripts/command-line/report.ts";
 import { DASH, changeWithin, num, percent } from "../../scripts/evaluation/cells.ts";
 import { EvaluationError } from "../../scripts/evaluation/errors.ts";
-import { countEpisodes, eventsOf } from "../../scripts/evaluation/sample.ts";
 import type { Sample } from "../../scripts/evaluation/sample.ts";
-import { correlateCorrections } from "../evaluate/sections/controls.ts";
+import {
+  FALLS_BPS,
+  correlateCorrections,
+  describeBrier,
+  measureBrier,
+  openColumn,
+} from "../../scripts/evaluation/compare.ts";
+import type { Column } from "../../scripts/evaluation/compare.ts";
 import { committeeOf, subjectsOf } from "../../scripts/evaluation/subjects.ts";
 import type { Subject } from "../../scripts/evaluation/subjects.ts";
 import type { Forecast } from "../../scripts/evaluation/forecast/forecast.ts";
-import { improvement, ratioWithin } from "../../scripts/evaluation/metrics/bootstrap.ts";
-import { mean, squaredErrors } from "../../scripts/evaluation/metrics/probability.ts";
-
-/** Falls of 20 % are too rare to tell two models apart. */
-const FALLS_BPS = [500, 800, 1200];
-
-/** Everything is compared on the same outcomes of one size of fall. */
-interface Column {
-  readonly title: string;
-  readonly bestBaseline: Subject;
-  readonly measureLoss: (subject: Subject) => Float64Array;
-}
+import { improvement } from "../../scripts/evaluation/metrics/bootstrap.ts";
 
 /**
  * A Markdown table of Brier scores: each candidate, the LSTM whose place it would take, and the committee with and without
@@ -37,7 +32,7 @@ export function compareCandidates(
 
   const subjects = subjectsOf([...others, ...candidates]);
   const baselines = subjects.filter(({ kind }) => kind === "baseline");
-  const columns = FALLS_BPS.map((fallBps) => openColumn(sample, baselines, fallBps));
+  const columns = FALLS_BPS.map((fallBps) => openColumn(sample, baselines, [fallBps]));
   const correlations = correlateCorrections(sample, subjects);
 
   /** Without a rival, the best baseline of each column is the rival. */
@@ -57,7 +52,7 @@ export function compareCandidates(
   );
 
   return table(
-    ["gain over the best baseline", ...columns.map(({ title }) => title), "correlation with the LSTMs"],
+    ["gain over the best baseline", ...columns.map(nameColumn), "correlation with the LSTMs"],
     [
       ["best baseline", ...columns.map(({ bestBaseline }) => code(bestBaseline.id))],
       ["its Brier score", ...columns.map((column) => describeBaseline(column, sample))],
@@ -81,28 +76,11 @@ function findReplaced(candidate: Forecast, members: readonly Forecast[]): Foreca
   );
 }
 
-/** The best baseline is chosen with hindsight, which favours the baselines. */
-function openColumn(sample: Sample, baselines: readonly Subject[], fallBps: number): Column {
-  const events = eventsOf(sample, fallBps);
-  const measureLoss = ({ at }: Subject): Float64Array => squaredErrors(at(fallBps), events);
+const nameColumn = ({ fallsBps: [fallBps = NaN], episodes }: Column): string =>
+  `fall of ${percent(fallBps / 10_000, 0)} (${episodes} episodes)`;
 
-  const [bestBaseline] = baselines.toSorted((a, b) => mean(measureLoss(a)) - mean(measureLoss(b)));
-  if (bestBaseline === undefined)
-    throw new EvaluationError(
-      "FORECAST_NO_MODELS",
-      "There is no baseline: restore research/models/baselines.",
-    );
-
-  const title = `fall of ${percent(fallBps / 10_000, 0)} (${countEpisodes(sample, events)} episodes)`;
-  return { title, bestBaseline, measureLoss };
-}
-
-function describeBaseline({ bestBaseline, measureLoss }: Column, { blocks }: Sample): string {
-  const loss = measureLoss(bestBaseline);
-  const { mean: score, lo, hi } = ratioWithin(loss, new Float64Array(loss.length).fill(1), blocks);
-
-  return lo === null || hi === null ? num(score, 4) : `${num(score, 4)} [${num(lo, 4)}, ${num(hi, 4)}]`;
-}
+const describeBaseline = ({ bestBaseline, measureLoss }: Column, sample: Sample): string =>
+  describeBrier(measureBrier(measureLoss(bestBaseline), sample));
 
 /** The lowest and the highest correlation of a model's corrections with those of the other members. */
 function describeCorrelation(

@@ -1,4 +1,5 @@
 import { dateOf } from "../../scripts/evaluation/cells.ts";
+import { JUDGED_EVERY_HOURS } from "../../scripts/evaluation/compare.ts";
 import { ResearchError } from "../errors.ts";
 import { sampleOf } from "../../scripts/evaluation/sample.ts";
 import { forecast } from "../../scripts/evaluation/forecast/forecast.ts";
@@ -6,9 +7,6 @@ import { openHistory } from "../../scripts/evaluation/forecast/history.ts";
 import { CANDIDATES_FOLDER, readForecasters } from "../../scripts/evaluation/forecast/manifest.ts";
 import { usableRows } from "../../scripts/evaluation/forecast/rows.ts";
 import { compareCandidates } from "./compare.ts";
-
-/** As `npm run evaluate` judges a long range. */
-const EVERY_HOURS = 3;
 
 interface Options {
   readonly data: string;
@@ -23,7 +21,7 @@ export async function main({ data, from, to }: Options): Promise<void> {
   const models = [...others, ...readForecasters(CANDIDATES_FOLDER, null)];
   const manifests = models.map(({ manifest }) => manifest);
 
-  const rows = usableRows(history, manifests, { from, to, every: EVERY_HOURS });
+  const rows = usableRows(history, manifests, { from, to, every: JUDGED_EVERY_HOURS });
   if (rows.length === 0)
     throw new ResearchError(
       "EVALUATE_NO_ROWS",

@@ -9,6 +9,7 @@ import type { ModelInput } from "./core.ts";
 import { differencesOf } from "./differences.ts";
 import { UPDATE_TYPE } from "./configuration.ts";
 import { eventHashOf } from "./market-event.ts";
+import { gatherEvidence } from "./model-evidence.ts";
 import { describeSeating, describeTrial } from "./model-proposals.ts";
 import type { Seating } from "./model-proposals.ts";
 import { addressOf, callOf } from "./plan.ts";
@@ -94,8 +95,10 @@ async function committeeChanges({
     else if (stage === STAGE.shadow) activations.push(callOf(registry, "activate", [modelHash]));
   }
   const trial = batchOf("Put new models into shadow", shadows);
-  if (later.length > 0)
-    return { later, batches: trial.map((batch) => ({ ...batch, description: describeTrial(tried) })) };
+  if (later.length > 0) {
+    const description = describeTrial(await gatherEvidence(breakwater, tried));
+    return { later, batches: trial.map((batch) => ({ ...batch, description })) };
+  }
 
   const { faults, minModels, minOperators } = parameters.committee;
   const reviewed = { members, faults, minModels, minOperators };
@@ -107,7 +110,16 @@ async function committeeChanges({
     : [callOf(committee, "configure", [[...members], faults, minModels, minOperators])];
 
   const batches = batchOf("Change the committee", [...activations, ...seating], 4 * CALL_GAS);
-  const description = describeSeating(models, live, reviewed, isSame ? [] : await committee.weights());
+  const changed = members.filter(({ signer, modelHash }) =>
+    live.members.every((seat) => differencesOf({ signer, modelHash }, seat, "").length > 0),
+  );
+  const seated = models.filter((model) => changed.some(({ modelHash }) => modelHash === model.modelHash));
+  const description = describeSeating(
+    await gatherEvidence(breakwater, seated),
+    live,
+    reviewed,
+    isSame ? [] : await committee.weights(),
+  );
   return { later, batches: batches.map((batch) => ({ ...batch, description })) };
 }
 

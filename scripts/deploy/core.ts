@@ -27,6 +27,8 @@ export interface ModelInput {
   readonly modelHash: string;
   readonly schemaHash: string;
   readonly cardUri: string;
+  /** Its folder, or the name of a shipped model. A proposal takes the model's name and card from there. */
+  readonly folder?: string | undefined;
 }
 
 /** What obeys the steward and the guardian; one contract may be both. */

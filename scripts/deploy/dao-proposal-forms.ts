@@ -1,4 +1,6 @@
 // How a DAO's own governor takes a proposal, and whether it has that proposal already.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { AbiCoder, id as hashOfText, keccak256 } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
@@ -64,6 +66,34 @@ export async function findSubmission(
     if (state === null || (UNDER_WAY.has(state) && !isVetoed))
       return { description, progress: UNDER_WAY.get(state) };
   }
+}
+
+function readDescription(folder: string): unknown {
+  try {
+    return (JSON.parse(readFileSync(join(folder, "calls.json"), "utf8")) as { description?: unknown })
+      .description;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The proposal in a folder, if it is under way with these calls. Its text may quote figures that have moved since, but only
+ * that text queues and executes it.
+ */
+export async function findWritten(
+  plan: Plan,
+  governor: string,
+  calls: readonly Call[],
+  folder: string,
+): Promise<Submission | undefined> {
+  const written = readDescription(folder);
+  if (typeof written !== "string") return undefined;
+
+  const found = await findSubmission(plan, governor, calls, (attempt) =>
+    attempt === 1 ? written : String(attempt),
+  );
+  return found.description === written && found.progress !== undefined ? found : undefined;
 }
 
 /** The most calls that one proposal of Venus may have. */

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Interface } from "ethers";
 import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { Cancelling } from "./core.ts";
-import { findSubmission, findVenusSubmission, readVenusLimit } from "./dao-proposal-forms.ts";
+import { findSubmission, findVenusSubmission, findWritten, readVenusLimit } from "./dao-proposal-forms.ts";
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -44,11 +44,11 @@ export async function askDao(
   const { governor, timelock: executor, isVenus = false } = canceller;
   const steps = proposedSteps(open).slice(0, isVenus ? await readVenusLimit(plan, governor) : Infinity);
   const describe = (attempt: number): string => describeProposal(canceller, steps, attempt);
+  const place = join(folder, "dao-proposal");
   const { description, progress, forms } = await (isVenus
     ? findVenusSubmission(plan, governor, steps, describe(1))
-    : findSubmission(plan, governor, steps, describe));
+    : ((await findWritten(plan, governor, steps, place)) ?? findSubmission(plan, governor, steps, describe)));
 
-  const place = join(folder, "dao-proposal");
   const others = {
     ...contracts,
     DaoTimelock: plan.at("TimelockController", executor),

@@ -1,5 +1,5 @@
 // What voters read of a proposal that tries a model or changes the committee. Each text is Markdown whose first line is the title.
-import type { ModelInput } from "./core.ts";
+import type { DescribedModel } from "./model-evidence.ts";
 import type { Step } from "./plan.ts";
 
 type Member = Readonly<Record<"signer" | "operator" | "modelHash" | "weightBps", unknown>>;
@@ -19,10 +19,24 @@ const AND_MORE = ", and make other changes";
 /** The chain and the file write numbers and addresses differently. */
 const show = (value: unknown): string => String(value).toLowerCase();
 
-const listModels = (models: readonly ModelInput[]): string =>
-  models.map(({ cardUri, modelHash }) => `- The model ${modelHash} is described in ${cardUri}.`).join("\n");
+const listModels = (models: readonly DescribedModel[]): string =>
+  models
+    .flatMap(({ name, cardUri, modelHash, evidence = [] }) => [
+      `### ${name ?? "A model whose name is not given"}`,
+      `The model ${modelHash} is described in ${cardUri}.`,
+      ...evidence,
+    ])
+    .join("\n\n");
 
-export const describeTrial = (models: readonly ModelInput[]): string => `Try a new model in shadow
+function nameModels(models: readonly DescribedModel[]): string {
+  const names = models.map(({ name }) => name ?? "a new model");
+
+  return new Intl.ListFormat("en-GB").format(names.length === 0 ? ["a new model"] : names);
+}
+
+export const describeTrial = (
+  models: readonly DescribedModel[],
+): string => `Try ${nameModels(models)} in shadow
 
 The forecasts of a model in shadow are rated on chain, and count in no score.
 
@@ -30,29 +44,31 @@ ${listModels(models)}`;
 
 /**
  * One call sets the whole committee, so the text lists everything that changes.
- * @param models all that the committee has afterwards
+ * @param models those that get a seat
  * @param before with the base weights
  * @param earned the weights that count now, by the members' present numbers
  */
 export function describeSeating(
-  models: readonly ModelInput[],
+  models: readonly DescribedModel[],
   before: Seating,
   after: Seating,
   earned: readonly unknown[] = [],
 ): string {
   const changes = listChanges(before, after);
-  const named = models.filter(({ modelHash }) => changes.some((line) => line.includes(show(modelHash))));
 
   const sitting = before.members.map(({ modelHash }) => show(modelHash));
   const hasNewModel = after.members.some(({ modelHash }) => !sitting.includes(show(modelHash)));
+  const arriving = models.filter(({ modelHash }) => !sitting.includes(show(modelHash)));
   const more = changes.every((line) => line.includes("`modelHash` changes")) ? "" : AND_MORE;
-  const title = hasNewModel ? `Give a new model a seat in the committee${more}` : "Change the committee";
+  const title = hasNewModel
+    ? `Give ${nameModels(arriving)} a seat in the committee${more}`
+    : "Change the committee";
 
   const parts = [title, changes.map((line) => `- ${line}`).join("\n")];
   const resets = listResets(before, after, earned);
   if (resets.length > 0) parts.push(RESET, resets.map((line) => `- ${line}`).join("\n"));
-  if (named.length > 0)
-    parts.push("The forecasts of a model with a seat count in the scores.", listModels(named));
+  if (models.length > 0)
+    parts.push("The forecasts of a model with a seat count in the scores.", listModels(models));
 
   return parts.join("\n\n");
 }

@@ -39,7 +39,12 @@ const memberSchema = z.strictObject({
   /** The name of a model that comes with the node, the path of another model's folder, or what the registry holds of the model. */
   model: z.union([
     z.string().min(1),
-    z.strictObject({ modelHash: hash, schemaHash: hash, cardUri: z.string() }),
+    z.strictObject({
+      modelHash: hash,
+      schemaHash: hash,
+      cardUri: z.string(),
+      folder: z.string().min(1).optional(),
+    }),
   ]),
   weightBps: integer(1, 10_000, "basis points").optional(),
 });
@@ -245,6 +250,7 @@ function readModel(model: Seat["model"], withForecasters: boolean | ForecasterVe
     modelHash: withForecasters === false ? sha256 : readMemberFile(folder, { withForecasters }).sha256,
     schemaHash: featureSchema,
     cardUri: `${findCardFolder(id)}/manifest.json`,
+    folder: model,
   };
 }
 

@@ -116,7 +116,12 @@ function describeDeployment({ input, breakwater, deployer, created }: OwnPlan, c
   ]);
   const seats = members.map(({ signer, operator, modelHash, weightBps }) => {
     const model = models.find((one) => one.modelHash === modelHash);
-    return { signer, operator, model, weightBps };
+    return {
+      signer,
+      operator,
+      model: model && pickKeys(model, ["modelHash", "schemaHash", "cardUri"]),
+      weightBps,
+    };
   });
   const ofVault = Object.entries(parameters.steward).map(([symbol, policy]) => [
     symbol,

@@ -6,6 +6,7 @@ import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";
+import { findWritten } from "./dao-proposal-forms.ts";
 import { describeModelProposal } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
@@ -191,8 +192,10 @@ export const askOthers = async (
   const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
-  const description = describeModelProposal(steps);
-  const tried = await writeProposal(join(folder, "proposal"), { ...about, description });
+  const place = join(folder, "proposal");
+  const written = isVote ? await findWritten(plan, governor, steps, place) : undefined;
+  const description = written?.description ?? describeModelProposal(steps);
+  const tried = await writeProposal(place, { ...about, description });
   say(
     `\nThe deployer's part is over. The rest takes rights of ${isVote || executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,
   );

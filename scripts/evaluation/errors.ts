@@ -9,3 +9,7 @@ type EvaluationErrorCode =
 
 /** Models cannot be run or compared. The message says what is wrong, where, and how to mend it. */
 export class EvaluationError extends BreakwaterError<EvaluationErrorCode> {}
+
+export function refuse(message: string): never {
+  throw new EvaluationError("JUDGE_REFUSED", message);
+}

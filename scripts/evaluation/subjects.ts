@@ -29,7 +29,7 @@ export function subjectsOf(forecasts: readonly Forecast[]): Subject[] {
   return members.length === 0 ? alone : [...alone, committeeOf(members)];
 }
 
-function subjectOf(forecast: Forecast): Subject {
+export function subjectOf(forecast: Forecast): Subject {
   const { id, manifest, probability, probability72, logvol } = forecast;
   return {
     id,

@@ -103,15 +103,15 @@ const manifestSchema = z.strictObject({
   horizonSeconds: z.int().positive(),
   trained: z
     .strictObject({
-      range,
+      range: range.extend({ from: date.default(UNKNOWN_TRAINING.range.from) }),
       /** Crises that this member has not seen. */
-      withheld: z.array(z.strictObject({ name: z.string(), from: date, to: date })),
-      calibration: z.array(range),
-      embargoHours: z.int().min(0),
-      assets: z.array(z.string()).min(1),
-      datasetSha256: sha256,
-      seed: z.int(),
-      torch: z.string(),
+      withheld: z.array(z.strictObject({ name: z.string(), from: date, to: date })).default([]),
+      calibration: z.array(range).default([]),
+      embargoHours: z.int().min(0).default(NaN),
+      assets: z.array(z.string()).min(1).default([]),
+      datasetSha256: sha256.default("unknown"),
+      seed: z.int().default(NaN),
+      torch: z.string().default("unknown"),
     })
     .default(UNKNOWN_TRAINING),
   /** The model whose `baselineRow` and `outOfDistribution` these are. They describe its training data, not this model's. */
@@ -130,6 +130,9 @@ const manifestSchema = z.strictObject({
 });
 
 export type ModelManifest = Readonly<z.infer<typeof manifestSchema>>;
+
+export const namesTrainingDates = (trained: Pick<ModelManifest["trained"], "range">): boolean =>
+  trained.range.to !== UNKNOWN_TRAINING.range.to;
 
 /** Reads the manifest of a member's folder. Throws ModelError. */
 export const readManifest = (directory: string): ModelManifest => readManifestOf(manifestSchema, directory);

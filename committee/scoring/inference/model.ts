@@ -15,6 +15,7 @@ import type { ForecasterName, ForecasterVersion } from "./forecasters.ts";
 import { readForecasterManifest, readManifest } from "./manifest.ts";
 import type { ModelManifest } from "./manifest.ts";
 import type { Runtime } from "./runtime.ts";
+import { capAtOne, isChance } from "./score.ts";
 
 export { FAR_OUTPUT };
 
@@ -160,7 +161,7 @@ type Grid = Pick<ModelManifest, "id" | "gridBps">;
 export function checkProbabilities({ id, gridBps }: Grid, output: Float32Array, count: number): void {
   const width = gridBps.length;
   const isWrong = (p: number, i: number) =>
-    !(p >= 0 && p <= 1 && (i % width === 0 || p <= (output[i - 1] ?? 0) + RISE));
+    !(isChance(p) && (i % width === 0 || capAtOne(p) <= (output[i - 1] ?? 0) + RISE));
   const bad = output.findIndex(isWrong);
   if (bad < 0 && output.length === count * width) return;
   const message = `Model ${id} gave ${output[bad] ?? "too few values"}, not falling probabilities: retrain or restore it.`;

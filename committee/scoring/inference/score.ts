@@ -4,6 +4,12 @@ const FULL_BPS = 10_000;
 /** Log-odds of a probability are taken within these bounds, so that a 0 or a 1 stays finite. */
 const PROBABILITY_FLOOR = 1e-7;
 
+/** A sum over a forest's trees can end a few 1e-7 above 1, and more with thousands of trees. Such a chance counts as 1. */
+const EXCESS = 1e-4;
+
+export const isChance = (value: number): boolean => value >= 0 && value <= 1 + EXCESS;
+export const capAtOne = (value: number): number => (isChance(value) ? Math.min(value, 1) : value);
+
 /**
  * P(fall >= threshold) read off the model's grid. Log-odds are interpolated linearly in x = -ln(1 - d): falls add up in
  * log price, and tails that decay geometrically in it are straight lines there. The grid's probabilities do not rise

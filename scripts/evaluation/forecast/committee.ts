@@ -24,19 +24,25 @@ export function probabilitiesAt(
 
 /**
  * The committee's probability of every row, exactly as the contract aggregates: each member's probability as a score in
- * whole bps, their weighted median with equal weights, the upper value at a tie.
+ * whole bps, their weighted median (with equal weights unless others are given), the upper value at a tie.
  */
-export function committeeAt(members: readonly Forecast[], thresholdBps: number): Float64Array {
+export function committeeAt(
+  members: readonly Forecast[],
+  thresholdBps: number,
+  weights?: readonly number[],
+): Float64Array {
   const scores = members.map((member) =>
     (probabilitiesAt(member, thresholdBps) ?? new Float64Array()).map((p) => toScoreBps(p)),
   );
-  return medianOf(scores).map((scoreBps) => scoreBps / FULL_BPS);
+  return medianOf(scores, weights).map((scoreBps) => scoreBps / FULL_BPS);
 }
 
 /** The median over several columns, row by row, by the contract's rule. */
-export function medianOf(columns: readonly ArrayLike<number>[]): Float64Array {
+export function medianOf(columns: readonly ArrayLike<number>[], weights?: readonly number[]): Float64Array {
   const rows = columns[0]?.length ?? 0;
   return Float64Array.from({ length: rows }, (_, row) =>
-    weightedMedian(columns.map((column) => ({ value: column[row] ?? NaN, weight: 1 }))),
+    weightedMedian(
+      columns.map((column, place) => ({ value: column[row] ?? NaN, weight: weights?.[place] ?? 1 })),
+    ),
   );
 }

@@ -4,6 +4,7 @@ import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
 import { checkProbabilities, FAR_OUTPUT } from "../../../committee/scoring/inference/model.ts";
 import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
 import type { Runtime } from "../../../committee/scoring/inference/runtime.ts";
+import { capAtOne } from "../../../committee/scoring/inference/score.ts";
 import { answerJobs } from "../threads.ts";
 import type { ThreadData, ThreadOutputs } from "./forecast.ts";
 import type { ForecastManifest } from "./manifest.ts";
@@ -47,7 +48,7 @@ answerJobs(async (rows: Rows): Promise<ThreadOutputs> => {
     if (far !== null) checkProbabilities(manifest, far, rows.length);
     if (volatility?.every(Number.isFinite) === false)
       throw new Error(`Model ${manifest.id} gave a log volatility that is no number: retrain or restore it.`);
-    outputs.push([near, far, volatility]);
+    outputs.push([near.map(capAtOne), far?.map(capAtOne) ?? null, volatility]);
   }
   return outputs;
 });

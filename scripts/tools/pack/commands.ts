@@ -26,6 +26,7 @@ const DATA = [
   "committee/{candidates,forecasters,models}/*/*.{json,onnx}",
   "committee/proposals/*.json",
   "committee/operations/{alerts.yml,dashboard.json,prometheus.yml}",
+  "research/models/baselines/*/*.{json,onnx}",
   "scripts/assess/example.csv",
   "scripts/deploy/released.json",
   "scripts/simulation/scenarios/*.json",

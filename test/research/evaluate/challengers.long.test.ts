@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { readArguments } from "../../../committee/lib/command-line/command.ts";
 import { evaluateCommand } from "../../../research/evaluate/arguments.ts";
-import { correlateCorrections } from "../../../research/evaluate/sections/controls.ts";
+import { correlateCorrections } from "../../../scripts/evaluation/compare.ts";
 import { judgeDistribution, judgeVolatility } from "../../../research/evaluate/sections/volatility.ts";
 import { judgeLeftOut } from "../../../research/evaluate/sections/leave-one-out.ts";
 import { judgeQuantiles } from "../../../research/evaluate/sections/quantiles.ts";

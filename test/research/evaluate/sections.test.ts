@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { countEpisodes, eventsOf, insideEpisode } from "../../../scripts/evaluation/sample.ts";
-import { judgeShuffled, correlateCorrections } from "../../../research/evaluate/sections/controls.ts";
+import { correlateCorrections } from "../../../scripts/evaluation/compare.ts";
+import { judgeShuffled } from "../../../research/evaluate/sections/controls.ts";
 import { judgeDistribution, judgeVolatility } from "../../../research/evaluate/sections/volatility.ts";
 import { judgeQuantiles } from "../../../research/evaluate/sections/quantiles.ts";
 import { byAsset, byPhase, byYear, judgeSlices } from "../../../research/evaluate/sections/slices.ts";

@@ -20,13 +20,17 @@ const BEFORE: Seating = {
 };
 
 const describeWith = (changes: Partial<Seating>): string =>
-  describeSeating(MODELS, BEFORE, {
-    members: [FIRST, SECOND],
-    faults: 1,
-    minModels: 3,
-    minOperators: 3,
-    ...changes,
-  });
+  describeSeating(
+    MODELS.filter((model) => changes.members?.some(({ modelHash }) => modelHash === model.modelHash)),
+    BEFORE,
+    {
+      members: [FIRST, SECOND],
+      faults: 1,
+      minModels: 3,
+      minOperators: 3,
+      ...changes,
+    },
+  );
 
 describe("The text of a proposal that changes the committee", () => {
   it("names the seat, the new model and the one that leaves", () => {

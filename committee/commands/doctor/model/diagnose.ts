@@ -55,7 +55,10 @@ export async function diagnoseModel(request: ModelRequest, say: (line: string) =
     finishFolder(request.out, bytes, tensors, request, report);
 
   if (report.isWell())
-    report.skip("accuracy", "doctor cannot judge it, and a node does not limit what a model forecasts.");
+    report.skip(
+      "accuracy",
+      "doctor cannot judge it, and a node does not limit what a model forecasts. Run judge on its folder.",
+    );
   return report.isWell();
 }
 

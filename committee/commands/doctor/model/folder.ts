@@ -15,6 +15,8 @@ import type { Tensors } from "./tensors.ts";
 export interface NewFolder {
   readonly folder: string;
   readonly architecture: string;
+  /** The day on which the data ends that the model was fitted or chosen on. */
+  readonly trainedUntil?: string;
 }
 
 /** An ONNX file says nothing of its training data, so it gets this member's grid, calm row and bounds. */
@@ -37,8 +39,12 @@ export function findFolderFaults(folder: string): readonly string[] {
   return [];
 }
 
-/** Writes the file and a manifest, which claims nothing about the training. Throws if the folder exists. */
-export function writeFolder({ folder, architecture }: NewFolder, bytes: Uint8Array, tensors: Tensors): void {
+/** Writes the file and a manifest, which claims no more about the training than it is told. Throws if the folder exists. */
+export function writeFolder(
+  { folder, architecture, trainedUntil }: NewFolder,
+  bytes: Uint8Array,
+  tensors: Tensors,
+): void {
   const { steps, strideHours, gridBps, input, outputs } = tensors;
   const reference = readReferenceManifest();
   const manifest: Omit<ModelManifest, "parameters" | "trained"> = {
@@ -56,6 +62,7 @@ export function writeFolder({ folder, architecture }: NewFolder, bytes: Uint8Arr
     gridBps,
     input: { name: input, dims: ["batch", steps, FEATURE_COUNT] },
     output: { name: outputs[0], dims: ["batch", gridBps.length] },
+    ...(trainedUntil !== undefined && { trained: { range: { to: trainedUntil } } }),
     borrowedFrom: reference.id,
     baselineRow: reference.baselineRow,
     outOfDistribution: reference.outOfDistribution,

@@ -2,7 +2,7 @@ import { percent } from "../../../lib/words.ts";
 import { openUnchecked } from "../../../scoring/inference/builds.ts";
 import type { UncheckedSession } from "../../../scoring/inference/builds.ts";
 import { RISE } from "../../../scoring/inference/model.ts";
-import { probabilityAt } from "../../../scoring/inference/score.ts";
+import { capAtOne, isChance, probabilityAt } from "../../../scoring/inference/score.ts";
 import { listOperators } from "./graph.ts";
 import { quoteError } from "./loading.ts";
 import type { Report } from "./report.ts";
@@ -124,12 +124,12 @@ const VALUE_RULES: readonly {
     wayOut: "Look for a division by 0, an overflow, or a logarithm or root of a negative number.",
   },
   {
-    isBroken: (chance) => chance < 0 || chance > 1,
+    isBroken: (chance) => !Number.isNaN(chance) && !isChance(chance),
     tell: (chance) => `gives ${formatChance(chance)}, which is outside 0 to 1,`,
     wayOut: "End the graph with a Sigmoid or a Clip.",
   },
   {
-    isBroken: (chance, before) => chance > before + RISE,
+    isBroken: (chance, before) => capAtOne(chance) > before + RISE,
     tell: (chance, before) => `rises from ${formatChance(before)} to ${formatChance(chance)}`,
     wayOut:
       "A larger fall cannot be more likely. Each column must be the chance of at least its fall, the smallest fall first.",
@@ -203,7 +203,7 @@ function findRepeatFaults(ofBuilds: readonly Runs[], { windows, tensors }: Trial
 
 /** Compares the scores of the grid's falls and of those halfway between, where log-odds magnify a difference near 0 or 1. */
 function haveSameScores(a: Float32Array, b: Float32Array, gridBps: readonly number[]): boolean {
-  const areChances = [...a, ...b].every((chance) => chance >= 0 && chance <= 1);
+  const areChances = [...a, ...b].every(isChance);
   if (!areChances)
     return a.every(
       (value, i) => !(Math.abs(value - (b[i] ?? NaN)) > TOLERANCE * Math.max(1, Math.abs(value))),
@@ -211,6 +211,9 @@ function haveSameScores(a: Float32Array, b: Float32Array, gridBps: readonly numb
 
   const falls = gridBps.flatMap((fall, i) => [fall, (fall + (gridBps[i + 1] ?? fall)) / 2]);
   return falls.every(
-    (fall) => Math.abs(probabilityAt(a, gridBps, fall) - probabilityAt(b, gridBps, fall)) < TOLERANCE,
+    (fall) =>
+      Math.abs(
+        probabilityAt(a.map(capAtOne), gridBps, fall) - probabilityAt(b.map(capAtOne), gridBps, fall),
+      ) < TOLERANCE,
   );
 }

@@ -93,7 +93,7 @@ const COMMITTEE: Keys = {
     fallback: "the signer",
   },
   "committee.members.model":
-    "The name of a folder in `committee/models/` or `committee/candidates/`, the path of another model, or an object with `modelHash`, `schemaHash` and `cardUri`.",
+    "The name of a folder in `committee/models/` or `committee/candidates/`, the path of another model, or an object with `modelHash`, `schemaHash` and `cardUri`. Such an object may name the model's `folder`, from which a proposal takes its name and its card.",
   "committee.members.weightBps": {
     meaning: "The member's initial weight in the median.",
     bounds: "1 to 3,333; all add up to 10,000, and the f heaviest weigh less than the f + 1 lightest",
