@@ -19,8 +19,9 @@ import { PANEL_CONTEXT_FILE, writePanelContext } from "./deprecated/panel-contex
 import { CONTEXT_FILE, writeContext } from "./deprecated/write.ts";
 import { claimFile } from "../../scripts/command-line/claim.ts";
 import { ResearchError } from "../errors.ts";
-import { PANEL } from "../../scripts/market-data/panel.ts";
-import { readAllCloses } from "../../scripts/market-data/closes.ts";
+import { MarketDataError } from "../../scripts/market-data/errors.ts";
+import { MARKET_ASSETS, PANEL } from "../../scripts/market-data/panel.ts";
+import { readCloses } from "../../scripts/market-data/closes.ts";
 import type { HourlyCloses } from "../../scripts/market-data/hour-grid.ts";
 import { ParquetTable } from "./parquet-table.ts";
 import type { TableColumn } from "./parquet-table.ts";
@@ -35,10 +36,13 @@ const LABEL_RULE =
   "An hour has a label only when it and every hour of the horizon after it have a close; nothing is filled forward.";
 
 /** Builds the data set beside its place and then moves its files there, so that a failure leaves the older one as it was. */
-export async function buildDataset(data: string, out: string) {
+export async function buildDataset(data: string, out: string, say?: (notice: string) => void) {
   const target = checkedTarget(out);
-  const prices = readAllCloses(data, PANEL);
-  const assets = PANEL.map((symbol) => assetSeries(prices, symbol));
+  const prices = readCloses(data, PANEL);
+  const assets = listAssets(data, prices);
+  const leftOut = PANEL.filter((symbol) => !assets.some((asset) => asset.symbol === symbol));
+  for (const notice of prices.notices) say?.(notice);
+
   const partial = join(dirname(target), `.${basename(target)}.partial-${process.pid}`);
   try {
     mkdirSync(partial, { recursive: true });
@@ -56,6 +60,8 @@ export async function buildDataset(data: string, out: string) {
       rows,
       absentHours: prices.absentRows,
       faults: Object.fromEntries(assets.map(({ symbol, faults }) => [symbol, faults])),
+      /** Assets of the panel without any price; absent where there is none. */
+      ...(leftOut.length > 0 && { leftOut }),
       /** Deprecated, as are their two files. */
       context,
       panelContext,
@@ -71,6 +77,15 @@ export async function buildDataset(data: string, out: string) {
   } finally {
     rmSync(partial, { recursive: true, force: true });
   }
+}
+
+/** The assets of the panel that have a price. */
+function listAssets(data: string, prices: HourlyCloses): AssetSeries[] {
+  const assets = PANEL.map((symbol) => assetSeries(prices, symbol)).filter(({ first }) => first >= 0);
+  if (assets.some(({ symbol }) => MARKET_ASSETS.includes(symbol))) return assets;
+
+  const message = `${data} has no price of ${MARKET_ASSETS.join(" or ")}, which every model reads: add their hourly closes.`;
+  throw new MarketDataError("DATA_COLUMN_MISSING", message, { folder: data });
 }
 
 /** Replaces only what this command wrote: the files of a data set. Other files beside them stay. */

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { PanelEngine } from "./panel.ts";
-import { PANEL_COLUMNS, PANEL_FEATURES, PANEL_GROUPS, PANEL_SCHEMA_HASH } from "./panel-schema.ts";
+import { LEADERS, PANEL_COLUMNS, PANEL_FEATURES, PANEL_GROUPS, PANEL_SCHEMA_HASH } from "./panel-schema.ts";
 import type { PanelFeature } from "./panel-schema.ts";
 import type { AssetSeries } from "../../../scripts/evaluation/forecast/asset-series.ts";
 import { confirmJumps, onGrid } from "../../monitors/sources/series.ts";
@@ -64,10 +64,9 @@ export async function writePanelContext(
     ...PANEL_COLUMNS.map((name) => ({ name, type: "float" as const })),
   ]);
   const missing = PANEL_GROUPS.map(() => 0);
-  for (const { asset, hour, values } of panelRows(
-    prices,
-    assets.map(({ symbol }) => symbol),
-  )) {
+  // The engine needs its leaders, also where they have no prices.
+  const symbols = [...new Set([...assets.map(({ symbol }) => symbol), ...Object.keys(LEADERS)])];
+  for (const { asset, hour, values } of panelRows(prices, symbols)) {
     const { symbol, first, last } = assets[asset] ?? { symbol: "", first: 0, last: -1 };
     if (hour < first || hour > last) continue;
     table.append([symbol, prices.firstHour + hour * HOUR_S, ...values]);

@@ -68,16 +68,25 @@ describe("buildDataset", function () {
     expect(error.message).to.contain(PRICE_FILE);
   });
 
-  it("refuses a file without an asset of the panel and names it", async () => {
-    write(
-      csv(
-        priceRows().map((row) => row.slice(0, -1)),
-        PANEL.slice(0, -1),
-      ),
-    );
+  it("works with the assets that it gets, and reports no faults of an empty column", async () => {
+    const rows = priceRows().map((row) => [...row.slice(0, 2), null]);
+    write(csv(rows, ["ETH", "LINK"]));
+
+    const manifest = await buildDataset(folder, out);
+
+    expect(manifest.faults).to.have.all.keys("ETH");
+    expect(manifest.leftOut).to.deep.equal(PANEL.filter((symbol) => symbol !== "ETH"));
+    expect([manifest.rows, manifest.panelContext.rows]).to.deep.equal([HOURS, HOURS]);
+  });
+
+  it("refuses a file without a price of bitcoin or ether", async () => {
+    const rows = priceRows().map((row) => [...row.slice(0, 2), null]);
+    write(csv(rows, ["LINK", "ETH"]));
+
     const error = await refusal(buildDataset(folder, out));
+
     expect(error.code).to.equal("DATA_COLUMN_MISSING");
-    expect(error.message).to.contain(PANEL.at(-1)!);
+    expect(error.message).to.contain("no price of BTC or ETH");
   });
 
   const broken: readonly [string, (rows: (number | string | null)[][]) => void][] = [
