@@ -1,4 +1,5 @@
 import { backtestCommand } from "./backtest/arguments.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
-await runCommand(backtestCommand, () => import("./backtest/main.ts"));
+await runCommand(withTimesOption(backtestCommand), () => import("./backtest/main.ts"));

@@ -1,6 +1,7 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run bands --",
@@ -12,4 +13,4 @@ borrowOff where a collateral has one. Prints how rare a score was on each market
   read: (options) => options,
 });
 
-await runCommand(command, () => import("./bands/main.ts"));
+await runCommand(withTimesOption(command), () => import("./bands/main.ts"));

@@ -1,6 +1,7 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { FOLDER, MOMENT } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run candidates --",
@@ -18,4 +19,4 @@ replace two LSTMs. Nothing is trained.`,
   },
 });
 
-await runCommand(command, () => import("./candidates/main.ts"));
+await runCommand(withTimesOption(command), () => import("./candidates/main.ts"));

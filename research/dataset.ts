@@ -1,6 +1,7 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run dataset --",
@@ -18,4 +19,4 @@ panel-context.parquet, and context and panelContext in dataset.json.`,
   read: (values) => values,
 });
 
-await runCommand(command, () => import("./dataset/main.ts"));
+await runCommand(withTimesOption(command), () => import("./dataset/main.ts"));

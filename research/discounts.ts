@@ -1,6 +1,7 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run discounts --",
@@ -17,4 +18,4 @@ pool's score gives every linked asset a discount.`,
   read: (values) => values,
 });
 
-await runCommand(command, () => import("./discounts/main.ts"));
+await runCommand(withTimesOption(command), () => import("./discounts/main.ts"));

@@ -1,6 +1,7 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { DAY, FOLDER, namesOf, text } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 import { PANEL } from "../scripts/market-data/panel.ts";
 
 const command = defineCommand({
@@ -25,4 +26,4 @@ missed and how often it called itself degraded: in each year, in calm and in eac
   },
 });
 
-await runCommand(command, () => import("./drift/main.ts"));
+await runCommand(withTimesOption(command), () => import("./drift/main.ts"));

@@ -2,6 +2,7 @@ import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER, HOUR, MARKET, text, whole } from "../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 /** In bps. */
 const FALL: ValueKind<number> = {
@@ -38,4 +39,4 @@ happened to the price.`,
 
 export type ExplainOptions = ReturnType<typeof command.read>;
 
-await runCommand(command, () => import("./explain/main.ts"));
+await runCommand(withTimesOption(command), () => import("./explain/main.ts"));

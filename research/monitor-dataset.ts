@@ -1,6 +1,7 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "node research/monitor-dataset.ts",
@@ -18,4 +19,4 @@ const command = defineCommand({
   read: (values) => values,
 });
 
-await runCommand(command, () => import("./monitors/write-dataset.ts"));
+await runCommand(withTimesOption(command), () => import("./monitors/write-dataset.ts"));

@@ -1,6 +1,7 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { FOLDER, MOMENT } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run monitors --",
@@ -23,4 +24,4 @@ const command = defineCommand({
   },
 });
 
-await runCommand(command, () => import("./monitors/main.ts"));
+await runCommand(withTimesOption(command), () => import("./monitors/main.ts"));

@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER, oneOf } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { timesArguments, withTimesOption } from "../scripts/market-data/times-option.ts";
 import { checkFolder } from "../scripts/market-data/file.ts";
 
 const SCRIPT = join(import.meta.dirname, "training", "train.sh");
@@ -31,7 +32,8 @@ function main({ data, only }: { readonly data: string; readonly only: string }):
     process.exitCode = 1;
     return;
   }
-  process.exitCode = spawnSync("bash", [SCRIPT, resolve(data), only], { stdio: "inherit" }).status ?? 1;
+  process.exitCode =
+    spawnSync("bash", [SCRIPT, resolve(data), only, ...timesArguments()], { stdio: "inherit" }).status ?? 1;
 }
 
-await runCommand(command, () => Promise.resolve({ main }));
+await runCommand(withTimesOption(command), () => Promise.resolve({ main }));

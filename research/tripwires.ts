@@ -1,6 +1,7 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER, MOMENT } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run tripwires --",
@@ -17,4 +18,4 @@ judges their adaptive headroom in the same way. Takes a few minutes.`,
   read: (values) => values,
 });
 
-await runCommand(command, () => import("./tripwires/main.ts"));
+await runCommand(withTimesOption(command), () => import("./tripwires/main.ts"));

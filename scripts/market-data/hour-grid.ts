@@ -36,13 +36,14 @@ export class HourGrid {
    * Takes the closes of a row for the hour that opens at `opened`; `columns` names them by asset. Throws MarketDataError
    * where another row has another close of the hour.
    */
-  add(opened: number, row: Row, columns: ReadonlyMap<string, string>): void {
+  add(opened: number, row: Row, columns: ReadonlyMap<string, string>, decimals = 0): void {
     const at = (opened - FIRST) / HOUR_S;
     this.#present[at] = 1;
     const origin = { path: row.path, line: row.line };
     for (const [asset, name] of columns) {
       const { closes, origins } = this.#columnOf(asset);
-      const [known, close] = [closes[at] ?? 0, row.price(name) ?? 0];
+      const known = closes[at] ?? 0;
+      const close = (row.price(name) ?? 0) / 10 ** decimals;
       if (close === 0 || close === known) continue;
       const before = origins[at];
       if (before !== undefined) {

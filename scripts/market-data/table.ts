@@ -25,6 +25,9 @@ const TIMES = [
   "hour",
 ];
 
+/** What Yahoo and Dune write into an empty cell. */
+const NO_PRICE = ["null", "<nil>"];
+
 /** One row of a table. Its readers throw MarketDataError with file, line, cause and way out. */
 export class Row {
   readonly line: number;
@@ -61,7 +64,7 @@ export class Row {
 
   /** The cell as a price, which is above zero; undefined where it is empty. */
   price(column: string): number | undefined {
-    const value = this.number(column);
+    const value = NO_PRICE.includes(this.cell(column)) ? undefined : this.number(column);
     if (value === undefined || value > 0) return value;
     throw this.#wrong(column, "is no price; correct the cell, or leave it empty where there was no trade");
   }
@@ -118,8 +121,25 @@ export class Table {
     const bare = tried.map((tables) => tables.find(({ columns }) => columns.length > 1)).find(beginsWithTime);
     if (headless === undefined || bare === undefined)
       throw missing(path, needed, tried.flat(), tried[0]?.[0]?.columns.join(","));
-    const cells = bare.columns.map((_, i) => headless[i] ?? `column ${i + 1}`);
-    return new Table(path, bare.delimiter, { line: bare.#headerLine - 1, cells });
+    return bare.withoutHeader(headless);
+  }
+
+  /** The same file with its header as the first row, and with `names` for its first columns. */
+  withoutHeader(names: readonly string[]): Table {
+    const cells = this.columns.map((_, i) => names[i] ?? `column ${i + 1}`);
+    return new Table(this.path, this.delimiter, { line: this.#headerLine - 1, cells });
+  }
+
+  /** The same rows under other names. */
+  withColumns(names: readonly string[]): Table {
+    return new Table(this.path, this.delimiter, { line: this.#headerLine, cells: [...names] });
+  }
+
+  /** The same rows, with "ts" standing for `column`. */
+  timedBy(column: string): Table {
+    const table = this.withColumns(this.columns);
+    table.#indices.set("ts", this.indexOf(column));
+    return table;
   }
 
   /** For each separator, the file under each of its first lines as the header. */

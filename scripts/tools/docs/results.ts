@@ -5,6 +5,7 @@ import { defineCommand } from "../../../committee/lib/command-line/command.ts";
 import { FOLDER, whole } from "../../../committee/lib/command-line/values.ts";
 import { writeReport } from "../../command-line/report.ts";
 import { runCommand } from "../../command-line/run.ts";
+import { timesArguments, withTimesOption } from "../../market-data/times-option.ts";
 import type { CrisisResult } from "../../demo/crisis/result.ts";
 import { count } from "../../demo/screen.ts";
 import { PRICE_FILE } from "../../market-data/closes.ts";
@@ -154,7 +155,7 @@ function main({ data, runs: most, resume }: ReturnType<typeof command.read>): vo
   const embedded = SCENARIOS.map((name) => ({ name, options: ["--scenario", name] }));
   const real = WINDOWS.map(([from, to]) => ({
     name: `real prices ${from.slice(0, 10)}`,
-    options: ["--data", data ?? "", "--from", from, "--to", to],
+    options: ["--data", data ?? "", "--from", from, "--to", to, ...timesArguments()],
   }));
   const runs = [...embedded, ...(data === undefined ? [] : real)].slice(0, most);
   const results = runs.map(({ name, options }) => ({
@@ -178,4 +179,4 @@ function main({ data, runs: most, resume }: ReturnType<typeof command.read>): vo
   writeReport("results.md", ["# Results of the replays", "", table, "", ...notes, ""].join("\n"));
 }
 
-await runCommand(command, () => ({ main }));
+await runCommand(withTimesOption(command), () => ({ main }));

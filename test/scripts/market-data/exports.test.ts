@@ -161,10 +161,10 @@ describe("readCloses of exchanges' files", () => {
     expect(notices.join()).to.match(/line 3: 2 candles such as .* open off the hour, and are left out/);
   });
 
-  it("refuses candles that all open off the hour, and a file of two markets", () => {
+  it("refuses candles that all open off the hour, and a file of two unnamed markets", () => {
     folder.write("ETH-USD.csv", `ts,close\n${lines((ts, close) => `${ts + 1_800},${close}`)}`);
     expect(() => read()).to.throw(MarketDataError, /line 2: .* is not on the hour; /);
-    folder.write("ETH-USD.csv", `Price,Close,Close\nTicker,BTC-USD,ETH-USD\nDatetime,,\n${candles}`);
+    folder.write("ETH-USD.csv", `Datetime,Close,Close\n${candles}`);
     expect(() => read()).to.throw(MarketDataError, /has several columns "Close"/);
   });
 
