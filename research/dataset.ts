@@ -1,5 +1,5 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
-import { FOLDER } from "../committee/lib/command-line/values.ts";
+import { FOLDER, text } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
 import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
@@ -9,6 +9,11 @@ const command = defineCommand({
 panel-context.parquet, and context and panelContext in dataset.json.`,
   options: {
     data: { value: FOLDER, required: true, about: "must hold the hourly prices" },
+    asset: {
+      value: text("SYMBOL", "a symbol", /^[a-z0-9]+$/i),
+      repeats: true,
+      about: "read this asset too, beside the 20 of the shipped models",
+    },
     out: {
       value: FOLDER,
       default: "committee/training/build/dataset",

@@ -36,11 +36,17 @@ const LABEL_RULE =
   "An hour has a label only when it and every hour of the horizon after it have a close; nothing is filled forward.";
 
 /** Builds the data set beside its place and then moves its files there, so that a failure leaves the older one as it was. */
-export async function buildDataset(data: string, out: string, say?: (notice: string) => void) {
+export async function buildDataset(
+  data: string,
+  out: string,
+  say?: (notice: string) => void,
+  others: readonly string[] = [],
+) {
   const target = checkedTarget(out);
-  const prices = readCloses(data, PANEL);
-  const assets = listAssets(data, prices);
-  const leftOut = PANEL.filter((symbol) => !assets.some((asset) => asset.symbol === symbol));
+  const wanted = [...new Set([...PANEL, ...others.map((symbol) => symbol.toUpperCase())])];
+  const prices = readCloses(data, wanted);
+  const assets = listAssets(data, prices, wanted);
+  const leftOut = wanted.filter((symbol) => !assets.some((asset) => asset.symbol === symbol));
   for (const notice of prices.notices) say?.(notice);
 
   const partial = join(dirname(target), `.${basename(target)}.partial-${process.pid}`);
@@ -60,7 +66,7 @@ export async function buildDataset(data: string, out: string, say?: (notice: str
       rows,
       absentHours: prices.absentRows,
       faults: Object.fromEntries(assets.map(({ symbol, faults }) => [symbol, faults])),
-      /** Assets of the panel without any price; absent where there is none. */
+      /** Wanted assets without any price; absent where there is none. */
       ...(leftOut.length > 0 && { leftOut }),
       /** Deprecated, as are their two files. */
       context,
@@ -79,9 +85,9 @@ export async function buildDataset(data: string, out: string, say?: (notice: str
   }
 }
 
-/** The assets of the panel that have a price. */
-function listAssets(data: string, prices: HourlyCloses): AssetSeries[] {
-  const assets = PANEL.map((symbol) => assetSeries(prices, symbol)).filter(({ first }) => first >= 0);
+/** The wanted assets that have a price. */
+function listAssets(data: string, prices: HourlyCloses, wanted: readonly string[]): AssetSeries[] {
+  const assets = wanted.map((symbol) => assetSeries(prices, symbol)).filter(({ first }) => first >= 0);
   if (assets.some(({ symbol }) => MARKET_ASSETS.includes(symbol))) return assets;
 
   const message = `${data} has no price of ${MARKET_ASSETS.join(" or ")}, which every model reads: add their hourly closes.`;

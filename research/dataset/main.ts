@@ -16,13 +16,20 @@ function report(manifest: DatasetManifest, seconds: number): string {
     ...lines,
     ...(leftOut === undefined ? [] : [`Left out, because they have no price: ${leftOut.join(", ")}.`]),
     ...("LUNA" in faults || "FTT" in faults ? [DELISTED] : []),
+    "No other asset was read: --asset adds one.",
     manifest.labelRule,
     `${manifest.rows} asset-hours written in ${seconds.toFixed(0)} s.`,
   ].join("\n");
 }
 
-export async function main({ data, out }: { readonly data: string; readonly out: string }): Promise<void> {
+interface Options {
+  readonly data: string;
+  readonly out: string;
+  readonly asset: readonly string[];
+}
+
+export async function main({ data, out, asset }: Options): Promise<void> {
   const started = performance.now();
-  const manifest = await buildDataset(data, out, console.error);
+  const manifest = await buildDataset(data, out, console.error, asset);
   console.log(report(manifest, (performance.now() - started) / 1000));
 }

@@ -45,13 +45,14 @@ const COMPARED: Readonly<Record<string, (comparison: Comparison) => string>> = {
   "the model's gain on the committee": ({ gain }) => changeWithin(gain.overCommittee),
   "its gain on the best baseline": ({ gain }) => changeWithin(gain.overBaseline),
   "the committee's gain from the seat": ({ gain }) => changeWithin(gain.ofSeat),
+  "the best constant's gain on the committee": ({ gain }) => changeWithin(gain.ofConstant),
   "separate falls": ({ episodes }) => String(episodes),
 };
 
 const listSections = ({ overall, falls, sizes, crises, assets, correlations }: Measures): string[] => [
   toSection(
     "Brier scores",
-    "A Brier score is the mean squared error of a chance, and a gain is the share by which it is lower. The verdict goes by the mean of the three falls. The best baseline is chosen with hindsight.",
+    "A Brier score is the mean squared error of a chance, and a gain is the share by which it is lower. The verdict goes by the mean of the three falls. The best baseline and the best constant are chosen with hindsight.",
     ["what", "mean", ...falls.map(({ fallsBps }) => `fall of ${Math.min(...fallsBps) / 100} %`)],
     Object.entries(COMPARED).map(([name, describe]) => [name, ...[overall, ...falls].map(describe)]),
   ),

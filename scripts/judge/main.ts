@@ -13,9 +13,8 @@ import type { Forecast } from "../evaluation/forecast/forecast.ts";
 import { readForecasters } from "../evaluation/forecast/manifest.ts";
 import type { Forecaster } from "../evaluation/forecast/manifest.ts";
 import type { Sample } from "../evaluation/sample.ts";
-import { readCloses } from "../market-data/closes.ts";
+import { readEveryClose } from "../market-data/closes.ts";
 import type { MarketCloses } from "../market-data/closes.ts";
-import { PANEL } from "../market-data/panel.ts";
 import { CARD_KIND, findCardPlace } from "./card.ts";
 import { chooseHours } from "./hours.ts";
 import type { HourRequest } from "./hours.ts";
@@ -82,7 +81,7 @@ async function runModels(
 function listSources(
   { manifest }: NamedModel,
   seats: readonly Seat[],
-  { files, notices }: MarketCloses,
+  { files, notices, times = [] }: MarketCloses,
 ): string[] {
   const { title, sha256, trained } = manifest;
 
@@ -93,7 +92,7 @@ function listSources(
       : []),
     `The committee: ${seats.map(({ id, weightBps }) => `${id} (${weightBps} bps)`).join(", ")}.`,
     ...files.map((file) => `${basename(file)} has the sha256 ${hashOf(readFileSync(file))}.`),
-    ...notices.map((notice) => notice.replaceAll(dirname(files[0] ?? "") + sep, "")),
+    ...[...times, ...notices].map((notice) => notice.replaceAll(dirname(files[0] ?? "") + sep, "")),
   ];
 }
 
@@ -107,7 +106,9 @@ async function judge(model: NamedModel, seats: readonly Seat[], options: Options
   if (seat >= seats.length)
     refuse(`There is no member ${seat}: give --seat a number from 0 to ${seats.length - 1}.`);
 
-  const prices = readCloses(options.prices, PANEL);
+  const prices = readEveryClose(options.prices);
+  for (const notice of prices.notices) say(notice);
+
   const baselines = readForecasters().filter(({ kind }) => kind === "baseline");
   const manifests = [model, ...seats, ...baselines].map(({ manifest }) => manifest);
   const { sample, steady, notices } = chooseHours(prices, manifests, options);

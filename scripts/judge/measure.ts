@@ -32,7 +32,7 @@ export interface Comparison {
   readonly episodes: number;
   readonly baseline: string;
   readonly brier: Readonly<Record<"model" | "committee" | "seated" | "baseline", Interval>>;
-  readonly gain: Readonly<Record<"overCommittee" | "overBaseline" | "ofSeat", Interval>>;
+  readonly gain: Readonly<Record<"overCommittee" | "overBaseline" | "ofSeat" | "ofConstant", Interval>>;
 }
 
 /** Mean chances of a fall, and how often it came. */
@@ -96,6 +96,9 @@ function compare(sample: Sample, column: Column, pair: Pair<Scorer>, withSeat: S
   const { model, committee } = mapPair(pair, measureLoss);
   const seated = measureLoss(withSeat);
   const baseline = measureLoss(bestBaseline);
+  const constant = measureLoss({
+    at: (bps) => new Float64Array(model.length).fill(mean(eventsOf(sample, bps))),
+  });
 
   return {
     fallsBps,
@@ -110,6 +113,7 @@ function compare(sample: Sample, column: Column, pair: Pair<Scorer>, withSeat: S
     gain: {
       overCommittee: improvement(model, committee, sample.blocks),
       overBaseline: improvement(model, baseline, sample.blocks),
+      ofConstant: improvement(constant, committee, sample.blocks),
       ofSeat: improvement(seated, committee, sample.blocks),
     },
   };

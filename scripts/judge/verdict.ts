@@ -10,9 +10,9 @@ import type { NamedModel } from "./models.ts";
 
 const LEAST_DAYS = 90;
 const LEAST_EPISODES = 10;
-/** A smaller gain is no real difference: one shipped member is up to so far from the median of all seven. */
+/** A smaller gain does not count, because a single sound model usually trails the median of several a little. */
 const LEAST_GAIN = 0.02;
-/** Bounds beyond this leave room for a model without any skill. */
+/** Wider bounds do not show that two are level. */
 const LEVEL_BOUND = 0.04;
 /** Mean chances are far apart if they differ by this factor, and by at least this chance. */
 const FAR = { factor: 2, chance: 0.003 };
@@ -20,12 +20,14 @@ const MOST_NAMED = 5;
 
 const WORDS = { better: "better than", level: "about level with", worse: "worse than" } as const;
 
-export function rateGain({ mean, lo, hi }: Interval): Verdict {
+/** The committee's own lead is small, so a level model must also be nearer to it than to a constant. */
+export function rateGain({ mean, lo, hi }: Interval, constantGain: number): Verdict {
   if (mean === null || lo === null || hi === null) return "none";
   if (hi < 0 && mean <= -LEAST_GAIN) return "worse";
   if (lo > 0 && mean >= LEAST_GAIN) return "better";
 
-  return Math.abs(mean) < LEAST_GAIN && Math.max(-lo, hi) < LEVEL_BOUND ? "level" : "none";
+  const isNear = Math.abs(mean) < LEAST_GAIN && Math.max(-lo, hi) < LEVEL_BOUND;
+  return isNear && constantGain < 0 && mean > constantGain / 2 ? "level" : "none";
 }
 
 export function decide(id: string, { days, overall }: Measures): { verdict: Verdict; headline: string } {
@@ -37,10 +39,10 @@ export function decide(id: string, { days, overall }: Measures): { verdict: Verd
     };
   }
 
-  const verdict = rateGain(overall.gain.overCommittee);
+  const verdict = rateGain(overall.gain.overCommittee, overall.gain.ofConstant.mean ?? 0);
   const headline =
     verdict === "none"
-      ? `No verdict on ${id}: the bounds of its result are too wide. Add more days or more assets.`
+      ? `No verdict on ${id}: these prices cannot tell whether it is as good as the committee. Add more days or more assets.`
       : `${id} is ${WORDS[verdict]} the committee.`;
 
   return { verdict, headline };

@@ -18,6 +18,7 @@ const PARTS = [
   "growth",
   "hooks",
   "idle",
+  "judge",
   "ledger",
   "liquidity",
   "models",
@@ -53,7 +54,10 @@ only what that part costs: ${PARTS.join(", ")}.`,
       value: FILE,
       about: "with the part pool: time the forecast on this book's largest pool, not on a made-up one",
     },
-    data: { value: FOLDER, about: "with the part weights: hourly prices that reach into 2025 or later" },
+    data: {
+      value: FOLDER,
+      about: "with the part judge or weights: hourly prices that reach into 2025 or later",
+    },
     rounds: { value: whole(1, 100_000), about: "with the part round or growth: how many are timed" },
     beside: {
       value: FOLDER,
@@ -75,8 +79,8 @@ only what that part costs: ${PARTS.join(", ")}.`,
     if (word !== undefined && part === undefined) throw new UsageError(`There is no part "${word}"`);
     if (another !== undefined) throw new UsageError(`"${another}" is one part too many`);
     if (markdown !== undefined && part !== "report") throw new UsageError("--markdown needs the part report");
-    if ((data !== undefined) !== (part === "weights"))
-      throw new UsageError("--data and the part weights need each other");
+    if ((data !== undefined) !== (part === "judge" || part === "weights"))
+      throw new UsageError("--data and the part judge or weights need each other");
     if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
     if (beside !== undefined && part !== "round" && part !== "endpoints" && part !== "fast-fall")
       throw new UsageError("--beside needs the part round, endpoints or fast-fall");

@@ -10,6 +10,7 @@ import { measureFork } from "./fork.ts";
 import { measureGovernanceGas } from "./governance.ts";
 import { measureHookGas } from "./hooks.ts";
 import { measureIdleRequests } from "./idle.ts";
+import { measureJudge } from "./judge.ts";
 import { measureLedgerGas } from "./ledger.ts";
 import { measureLiquidityGas } from "./liquidity.ts";
 import { measureModels } from "./models.ts";
@@ -45,6 +46,7 @@ const partsFor = ({ markdown, book, data = "", rounds, beside, against, pairs }:
   growth: () => measureGrowth(rounds),
   hooks: measureHookGas,
   idle: measureIdleRequests,
+  judge: () => measureJudge(data),
   ledger: measureLedgerGas,
   liquidity: measureLiquidityGas,
   models: measureModels,
@@ -75,8 +77,9 @@ function tableOf(figures: object): string {
 
 /** A figure is null where it has no meaning, such as the saving on loans that would have paid nothing. */
 const rowsOf = (figures: object, prefix = ""): readonly (readonly [string, string])[] =>
-  Object.entries(figures).flatMap(([name, value]: [string, number | object | null]) => {
+  Object.entries(figures).flatMap(([name, value]: [string, number | string | object | null]) => {
     if (value === null) return [[prefix + name, "does not apply"] as const];
+    if (typeof value === "string") return [[prefix + name, value] as const];
     if (typeof value === "number") return [[prefix + name, value.toLocaleString("en-US")] as const];
 
     return rowsOf(value, `${prefix}${name}.`);

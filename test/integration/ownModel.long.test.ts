@@ -1,9 +1,10 @@
 // Follows docs/own-model.md on the real `breakwater dev`. The commands are read from the guide, and nothing is mocked.
 import { execFile } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "chai";
+import { JsonRpcProvider } from "ethers";
 import type { CheckState } from "../../committee/page/check-types.ts";
 import type { TrialModel } from "../../committee/page/trial-types.ts";
 import type { PageState } from "../../committee/page/types.ts";
@@ -12,6 +13,7 @@ import { aDev } from "../app/aDev.ts";
 import type { Dev } from "../app/aDev.ts";
 import { SCIKIT_LEARN_FILE } from "../committee/commands/doctor/model/fixtures.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { runJudge, writePrices } from "../scripts/judge/fixtures.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const GUIDE = readFileSync(join(ROOT, "docs/own-model.md"), "utf8");
@@ -127,12 +129,45 @@ describe("A developer who follows the guide to an own model", function () {
   it("cannot hide the seat behind another change", async () => {
     const text = await draftWith(({ models }) => (models.shadowTime += 1));
 
-    expect(text).to.match(/^Give a new model a seat in the committee, and make other changes\n/);
+    expect(text).to.match(/^Give cross-asset-transformer a seat in the committee, and make other changes\n/);
     expect(text).to.contain("Member 0's `modelHash` changes").and.to.contain("What else this proposal does");
   });
 
+  it("tells voters the model's record and its card, and keeps the text of a proposal that is under way", async () => {
+    const draft = (): Promise<string> => draftWith(() => undefined);
+    const first = await draft();
+    expect(first)
+      .to.contain("comes with no model card")
+      .and.match(/Rated forecasts of member \d: [1-9]/);
+
+    const { governor } = readJson("deployments/dev/proposal/calls.json") as {
+      governor: Record<string, string>;
+    };
+    const provider = new JsonRpcProvider(dev.rpcUrl);
+    await (
+      await provider.getSigner(24)
+    ).sendTransaction({ to: governor["address"]!, data: governor["propose"]! });
+    provider.destroy();
+
+    runJudge(
+      folder,
+      "--model",
+      TRANSFORMER,
+      "--prices",
+      writePrices(join(folder, "prices"), "2024-01-01", 60),
+    );
+    expect(await draft()).to.equal(first);
+
+    rmSync(join(folder, "deployments/dev/proposal"), { recursive: true });
+    expect(await draft())
+      .to.contain(`- No verdict on ${TRANSFORMER}`)
+      .and.contain("not the one that sits now");
+  });
+
   it("has the DAO vote it into a seat", async () => {
-    expect(await runStep(2)).to.contain("Voting on “Give a new model a seat in the committee” has closed.");
+    expect(await runStep(2)).to.contain(
+      "Voting on “Give cross-asset-transformer a seat in the committee” has closed.",
+    );
 
     const again = await run(`${readStep(2).split("\n")[1]!} 2>&1 || true`);
     expect(again).to.contain("perhaps because it was made before");
@@ -185,12 +220,12 @@ describe("A developer who follows the guide to an own model", function () {
   });
 
   it("takes a regression from scikit-learn into shadow, where it is judged", async () => {
-    const [, writeFolder = ""] = /^(npx breakwater doctor .* --out .*)$/m.exec(GUIDE)!;
+    const [, writeFolder = ""] = /^(npx breakwater doctor .*logistic.onnx --out .*)$/m.exec(GUIDE)!;
     await run(writeFolder.replace(".breakwater/logistic.onnx", SCIKIT_LEARN_FILE));
     const model = join(folder, ".breakwater/models/my-logistic");
 
     nameModel(model);
-    expect(await runStep(2)).to.contain("Voting on “Try a new model in shadow” has closed.");
+    expect(await runStep(2)).to.contain("Voting on “Try my-logistic in shadow” has closed.");
 
     for (const node of [0, 1]) editNode(node, (config) => (config.ledger.shadow.model = model));
     await runStep(3);

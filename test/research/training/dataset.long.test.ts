@@ -79,6 +79,17 @@ describe("buildDataset", function () {
     expect([manifest.rows, manifest.panelContext.rows]).to.deep.equal([HOURS, HOURS]);
   });
 
+  it("takes an asset outside the panel when it is asked to", async () => {
+    write(
+      csv(
+        priceRows().map((row) => row.slice(0, 3)),
+        ["ETH", "PEARL"],
+      ),
+    );
+
+    expect((await buildDataset(folder, out, undefined, ["pearl"])).faults).to.have.all.keys("ETH", "PEARL");
+  });
+
   it("refuses a file without a price of bitcoin or ether", async () => {
     const rows = priceRows().map((row) => [...row.slice(0, 2), null]);
     write(csv(rows, ["LINK", "ETH"]));

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { mkdirSync } from "node:fs";
 import { shippedModelNames } from "../../../../../committee/scoring/inference/manifest.ts";
+import { loadModel } from "../../../../../committee/scoring/inference/model.ts";
 import {
   TYPES,
   aFile,
@@ -197,6 +198,27 @@ describe("The doctor of a model", function () {
   });
 
   describe("the results", () => {
+    it("counts a chance just above 1 as 1, as a node does, and refuses one that is clearly above", async () => {
+      const aConstant = (chance: number): Uint8Array =>
+        aFile({
+          constants: [aNumber("least", chance)],
+          nodes: [aNode("Max", ["chances", "least"], "probability")],
+        });
+      const folder = pathOf("sure");
+
+      const { text, isWell } = await examine({
+        model: write(aConstant(1.0000001192092896)),
+        out: { folder, architecture: "forest" },
+      });
+      expect(isWell, text).to.equal(true);
+
+      const model = await loadModel(folder);
+      const [chances = []] = await model.probabilities([new Float32Array(30)]).finally(() => model.close());
+      expect([...new Set(chances)]).to.deep.equal([1]);
+
+      await expectFaults(aConstant(1.001), "outside 0 to 1");
+    });
+
     it("refuses values outside 0 to 1, and chances that rise with the fall", async () => {
       const rising = [aNode("Neg", ["odds"], "turned"), aNode("Sigmoid", ["turned"], "probability")];
 

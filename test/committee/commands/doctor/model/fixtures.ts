@@ -82,6 +82,12 @@ const encode = (graph: object, { ir = 8, opset = 17 }: FileParts = {}): Uint8Arr
   return MODEL.encode(MODEL.fromObject({ ir, opsets, graph: { name: "test", ...graph } })).finish();
 };
 
+/** Protobuf merges a message that follows another, so these parts are added to the file's graph. */
+export const extendFile = (
+  file: Uint8Array,
+  graph: Pick<FileParts, "nodes" | "constants" | "outputs">,
+): Uint8Array => Buffer.concat([file, MODEL.encode(MODEL.fromObject({ graph })).finish()]);
+
 /** A regression on one feature. Without any parts, it is a file that nodes can run. */
 export function aFile(parts: FileParts = {}): Uint8Array {
   const { steps = 1, feature = "volRatio24", constants = [] } = parts;
