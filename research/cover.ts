@@ -1,6 +1,7 @@
 import { defineCommand } from "../committee/lib/command-line/command.ts";
 import { FOLDER, MOMENT } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "../scripts/command-line/run.ts";
+import { withTimesOption } from "../scripts/market-data/times-option.ts";
 
 const command = defineCommand({
   call: "npm run cover --",
@@ -19,4 +20,4 @@ what an informed buyer wins against each. Takes a few minutes.`,
   read: (values) => values,
 });
 
-await runCommand(command, () => import("./cover/main.ts"));
+await runCommand(withTimesOption(command), () => import("./cover/main.ts"));

@@ -36,7 +36,7 @@ describe("npx breakwater judge", function () {
 
     writeFileSync(join(folder, "dao.json"), JSON.stringify({ committee: { members } }));
     writePrices(join(folder, "prices"), "2023-05-01", 430);
-    writeStretched(constant, 0, USUAL_CHANCES, { trained: undefined, title: "<script>" });
+    writeStretched(constant, 0, USUAL_CHANCES.map(Math.sqrt), { trained: undefined, title: "<script>" });
   });
 
   after(() => {
@@ -54,12 +54,12 @@ describe("npx breakwater judge", function () {
     expect(status).to.equal(0);
   });
 
-  it("finds a constant worse, and warns of its unknown dates and of its chance for a stablecoin", () => {
+  it("finds a constant that is too high worse, and warns of its unknown dates and of its chance for a stablecoin", () => {
     const { text } = judge(constant, "--seat", "2");
     expect(text)
       .to.contain("constant is worse than")
       .and.contain("may flatter it")
-      .and.contain("11.0 % to lose 5 %");
+      .and.contain("33.2 % to lose 5 %");
 
     const { gain } = readFullCard(constant).measures.overall;
     expect(gain.ofSeat.mean, "that seat decides the median").to.be.closeTo(gain.overCommittee.mean!, 1e-4);
