@@ -48,7 +48,13 @@ function logVariances(returns: Float64Array, halfLifeHours: number): Float64Arra
 }
 
 /** The sampled hours that the models can score, as they can the hour before, and whose cover is settled before `to`. */
-function saleRows(history: History, members: readonly Forecaster[], from: number, to: number): Rows {
+function saleRows(
+  history: History,
+  members: readonly Forecaster[],
+  from: number,
+  to: number,
+  phase = 0,
+): Rows {
   const end = Math.min(to, history.firstHour + history.hours * HOUR_S) - SETTLEMENT_HOURS * HOUR_S;
   const shapes = members.map(({ manifest }) => manifest);
   const all = usableRows(history, shapes, { from, to: end, unlabelled: true });
@@ -56,7 +62,7 @@ function saleRows(history: History, members: readonly Forecaster[], from: number
   const isKept = (_: number, row: number): boolean => {
     const hour = all.hour[row] ?? NaN;
     const wasScored = all.hour[row - 1] === hour - 1 && all.asset[row - 1] === all.asset[row];
-    return wasScored && (history.firstHour / HOUR_S + hour) % EVERY_HOURS === 0;
+    return wasScored && (history.firstHour / HOUR_S + hour) % EVERY_HOURS === phase;
   };
   const hour = all.hour.filter(isKept);
 
@@ -104,14 +110,16 @@ export async function fitBefore(
 /**
  * The offers from `from` on. For each asset, the constant and the EWMA are scaled to the committee's mean of score plus
  * spread, so that no pool wins by being dearer. Throws ResearchError.
+ * @param phase which of every EVERY_HOURS hours is taken
  */
 export async function listOffers(
   history: History,
   members: readonly Forecaster[],
   fitted: Fitted,
   from: number,
+  phase = 0,
 ): Promise<Offer[]> {
-  const rows = saleRows(history, members, from, Infinity);
+  const rows = saleRows(history, members, from, Infinity, phase);
   if (rows.length === 0) {
     const message = `No cover can be priced and settled from ${dateOf(from)} on: give --later more months of prices, or choose an earlier --from.`;
     throw new ResearchError("COVER_TOO_LITTLE_DATA", message);

@@ -10,7 +10,7 @@ export const WAITING_HOURS = 1;
 export const TERM_HOURS = 24;
 /** From a purchase to the feed's first round after the term, which settles it. */
 export const SETTLEMENT_HOURS = WAITING_HOURS + TERM_HOURS + 1;
-/** Every hour would take too long. This step visits all hours of the day and of the week in turn. */
+/** One replay offers cover at this step, which visits all hours of the day in turn. So many replays cover every hour. */
 export const EVERY_HOURS = 13;
 
 export const COVER_USD = 10_000;

@@ -33,7 +33,7 @@ export const findColumn = (table: Table, names: readonly string[]): string | und
 
 /** Beside an open, a high or a low, a price is a candle's close. An hour's average is known at its end too. */
 export const holdsCandles = (table: Table, column: string): boolean =>
-  [...CLOSES, ...AVERAGES].includes(column) || findColumn(table, OPENS) !== undefined;
+  [...CLOSES, ...AVERAGES].includes(column) || findColumn(table, [...OPENS, ...OPEN_TIMES]) !== undefined;
 
 export const holdsRounds = (table: Table): boolean =>
   findColumn(table, [...ROUNDS, "answer", "feed"]) !== undefined;

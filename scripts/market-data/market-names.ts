@@ -67,6 +67,13 @@ const PAIR = new RegExp(`^(.+?)[-_/ ]+(?:${DOLLARS.join("|")})$|^(.{2,})USDT$|^(
 /** ETH of `eth`, `ETH / USD` and `ETHUSDT`. */
 const assetOfSymbol = (symbol: string): string => symbol.toUpperCase().replace(PAIR, "$1$2$3");
 
+/** The same for `ETH/USDT` and `ETHUSDT`. */
+export const dropSpelling = (symbol: string): string => symbol.toUpperCase().replaceAll(/[-_/ ]/g, "");
+
+/** A bare symbol comes before its pairs. */
+const rankDollar = (symbol: string): number =>
+  DOLLARS.indexOf(dropSpelling(symbol).slice(assetOfSymbol(symbol).length));
+
 /** Prices from a chain have bitcoin and ether only as tokens. */
 const STAND_INS = new Map([
   ["WETH", "ETH"],
@@ -74,7 +81,7 @@ const STAND_INS = new Map([
   ["XBT", "BTC"],
 ]);
 
-/** The symbol under which a file has each wanted asset, or each of its assets. `tell` hears of every stand-in. */
+/** The symbol under which a file has each wanted asset, or each of its assets. `tell` hears of stand-ins and of unread pairs. */
 export function matchSymbols(
   symbols: readonly string[],
   wanted: readonly string[] | undefined,
@@ -87,13 +94,16 @@ export function matchSymbols(
   });
 
   const found = new Map<string, string>();
-  for (const asset of wanted ?? served.filter((one) => one !== "")) {
+  for (const asset of wanted ?? new Set(served.filter((one) => one !== ""))) {
     const name = asset.toUpperCase();
-    const own = symbols.includes(asset) ? asset : symbols[assets.indexOf(name)];
-    const symbol = own ?? symbols[served.indexOf(name)];
+    const isOwn = symbols.includes(asset) || assets.includes(name);
+    const [symbol, ...others] = symbols
+      .filter((one, place) => one === asset || (isOwn ? assets : served)[place] === name)
+      .sort((a, b) => Number(b === asset) - Number(a === asset) || rankDollar(a) - rankDollar(b));
     if (symbol === undefined) continue;
 
-    if (own === undefined) tell(`${symbol} is read as ${asset}`);
+    if (!isOwn) tell(`${symbol} is read as ${asset}`);
+    for (const other of others) tell(`${other} is left out, because ${asset} is read from ${symbol}`);
     found.set(asset, symbol);
   }
 

@@ -43,10 +43,12 @@ export interface ObservedPrices {
 /** A price further than this from a full hour is not its close. */
 const FURTHEST_S = HOUR_S / 2;
 const NEAR_S = HOUR_S / 4;
-/** Where so many hours have a price near their end, no price needs to count early. */
+/** With more prices an hour, a file is no series of hourly samples, and none of its prices counts early. */
+const MOST_HOURLY = 1.05;
+/** Of such a file's hours, so many must have a price in their second half. */
 const LEAST_FRESH_SHARE = 0.9;
 /** Half of all random times lie near a full hour, and four in five of CoinGecko's. */
-const LEAST_NEAR_SHARE = 0.7;
+const LEAST_NEAR_SHARE = 0.6;
 
 const UNDERSTOOD = {
   start: "each time is the start of an hour, and its price counts as that hour's close",
@@ -95,10 +97,12 @@ function collectHours({ rows, column }: ObservedPrices, now: number, isHeld: boo
     const hour = hours.get(end) ?? { first: seen, last: seen, count: 0, near: 0 };
     hours.set(end, hour);
 
+    const isRepeated = hour.count > 0 && [hour.first.moment, hour.last.moment].includes(moment);
     if (moment > hour.last.moment) hour.last = seen;
     if (moment < hour.first.moment) hour.first = seen;
     [hour.first, hour.last].find((one) => one.moment === moment)?.rows.push(row);
 
+    if (isRepeated) continue;
     hour.count += 1;
     if (Math.min(end - moment, moment % HOUR_S) <= NEAR_S) hour.near += 1;
   }
@@ -115,31 +119,64 @@ function placeSamples(source: string, hours: Hours, times: Times | undefined): O
   const all = lasts.flatMap(({ end, rows }) => closing(end, rows));
   checkStep(source, all);
 
-  const onTheHour = lasts.filter(({ end }) => hours.get(end)?.first.moment === end);
-  // The newest row is often the price at the moment of the download.
-  if (onTheHour.length >= Math.max(1, lasts.length - 1)) {
-    const shift = times === "start" ? HOUR_S : 0;
-    const rows = onTheHour.flatMap((one) => closing(one.end + shift, one.rows));
+  const sum = (field: "near" | "count"): number =>
+    [...hours.values()].reduce((total, hour) => total + hour[field], 0);
+  const exact = lasts.filter(({ end }) => hours.get(end)?.first.moment === end);
+  const nearest = nearestRows(hours);
+
+  if (exact.length > lasts.length / 2) {
+    const others = lasts.length - exact.length;
+    if (times === "start")
+      return {
+        rows: exact.flatMap(({ end, rows }) => closing(end + HOUR_S, rows)),
+        understood: UNDERSTOOD.start + countHours(others, "with other times are left out"),
+      };
+
     const doubt = times === undefined ? UNDERSTOOD.doubt : "";
-    return { rows, understood: times === "start" ? UNDERSTOOD.start : UNDERSTOOD.exact + doubt };
+    return {
+      rows: nearest,
+      understood: UNDERSTOOD.exact + countHours(others, "with other times take the nearest price") + doubt,
+    };
   }
 
-  const freshShare = lasts.filter(({ age }) => age <= NEAR_S).length / lasts.length;
-  if (lasts.length === 0 || freshShare >= LEAST_FRESH_SHARE) {
-    const rows = lasts.flatMap((one) => (one.age <= FURTHEST_S ? closing(one.end, one.rows) : []));
-    return { rows, understood: UNDERSTOOD.last };
+  if (times === "nearest") return { rows: nearest, understood: UNDERSTOOD.nearest };
+
+  if (sum("count") <= MOST_HOURLY * new Set(nearest.map(({ opened }) => opened)).size + 1) {
+    requireShare(
+      source,
+      sum("near") / sum("count"),
+      LEAST_NEAR_SHARE,
+      "of them are over 15 minutes from a full hour",
+    );
+    return { rows: nearest, understood: UNDERSTOOD.nearest };
   }
 
-  if (times !== "nearest") checkNearHours(source, [...hours.values()]);
-  return { rows: nearestRows(hours), understood: UNDERSTOOD.nearest };
+  const fresh = lasts.filter(({ age }) => age <= FURTHEST_S);
+  requireShare(
+    source,
+    fresh.length / lasts.length,
+    LEAST_FRESH_SHARE,
+    "of the hours have no price in their second half",
+  );
+
+  const dropped = countHours(
+    lasts.length - fresh.length,
+    "with only an earlier one get no close, unless you add --times held",
+  );
+  return {
+    rows: fresh.flatMap(({ end, rows }) => closing(end, rows)),
+    understood: UNDERSTOOD.last + dropped,
+  };
 }
 
-function checkNearHours(source: string, hours: readonly Hour[]): void {
-  const sum = (field: "near" | "count"): number => hours.reduce((total, hour) => total + hour[field], 0);
-  const share = sum("near") / sum("count");
-  if (share >= LEAST_NEAR_SHARE) return;
+const countHours = (count: number, fate: string): string =>
+  count === 0 ? "" : `; the hours ${fate} (${count})`;
 
-  const message = `The times of ${source} are unclear, because ${Math.round(100 - share * 100)} % of them are over 15 minutes from a full hour: add --times held if each price holds until the next, as an oracle's does, or --times nearest to count each for the nearest hour.`;
+function requireShare(source: string, share: number, least: number, cause: string): void {
+  // A file without rows is refused later.
+  if (share >= least || Number.isNaN(share)) return;
+
+  const message = `The times of ${source} are unclear, because ${Math.round(100 - share * 100)} % ${cause}: add --times held if each price holds until the next, as an oracle's does, or --times nearest to count each for the nearest hour.`;
   throw new MarketDataError("DATA_BROKEN", message, { source });
 }
 

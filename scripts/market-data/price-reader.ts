@@ -5,7 +5,7 @@ import { HourGrid } from "./hour-grid.ts";
 import type { HourlyCloses } from "./hour-grid.ts";
 import { endsBeforeTheHour, hourlyRows } from "./hourly-rows.ts";
 import { HOUR_S } from "./hours.ts";
-import { assetOfFile, matchSymbols } from "./market-names.ts";
+import { assetOfFile, dropSpelling, matchSymbols } from "./market-names.ts";
 import { observedCloses } from "./observed-prices.ts";
 import type { Row, Table } from "./table.ts";
 import type { Times } from "./times-option.ts";
@@ -109,11 +109,13 @@ export class PriceReader {
   /** `symbols` names the symbol in the rows of each asset. */
   #readSymbols(table: Table, column: string, symbols: ReadonlyMap<string, string>): void {
     const market = findColumn(table, MARKETS) ?? "";
-    const groups = new Map([...symbols.values()].map((symbol): [string, Row[]] => [symbol, []]));
-    for (const row of table.rows()) groups.get(row.cell(market))?.push(row);
+    const groups = new Map(
+      [...symbols.values()].map((symbol): [string, Row[]] => [dropSpelling(symbol), []]),
+    );
+    for (const row of table.rows()) groups.get(dropSpelling(row.cell(market)))?.push(row);
 
     for (const [asset, symbol] of symbols)
-      this.#readPart({ table, asset, column, rows: () => groups.get(symbol) ?? [] });
+      this.#readPart({ table, asset, column, rows: () => groups.get(dropSpelling(symbol)) ?? [] });
 
     // A file with none of the wanted assets gives no columns, and is not broken.
     const [first] = symbols.size === 0 ? table.rows() : [];
@@ -196,5 +198,9 @@ function listSymbols(table: Table): string[] {
 
   const symbols = new Set<string>();
   for (const row of table.rows()) symbols.add(row.cell(column));
-  return [...symbols];
+
+  // Of one market's spellings, the longest has the separator that tells its asset.
+  const byLength = [...symbols].sort((a, b) => b.length - a.length);
+  const markets = Map.groupBy(byLength, dropSpelling);
+  return [...symbols].filter((symbol) => markets.get(dropSpelling(symbol))?.[0] === symbol);
 }

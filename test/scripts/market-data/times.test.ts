@@ -80,6 +80,14 @@ const FORMS: Readonly<Record<string, readonly [string, string, Times?]>> = {
     "until the next",
     "held",
   ],
+  "prices that are on the hour only at first": [
+    hourly("", (end) => `${end + (end > T0 + 40 * HOUR ? 180 : 0)},${priceAt(end)}`),
+    "take the nearest price",
+  ],
+  "a pair whose spelling changes": [
+    hourly("close_time,close,symbol", (end) => `${sample(end)},${end % 7 > 3 ? "ETH/USDT" : "ETHUSDT"}`),
+    "is the end",
+  ],
   "scattered samples": [SCATTERED, "nearest", "nearest"],
 };
 
@@ -123,6 +131,35 @@ describe("The times of exported prices", () => {
 
     expect(closesOf(text.replace(third, sample(T0 + 2 * HOUR + 300)))[2]).to.equal(null);
     expect(closesOf(text.replace(third, `${T0 + 3 * HOUR - 60},null`))[2]).to.equal(null);
+  });
+
+  it("counts no price early where hours have several, and says how many hours get no close", () => {
+    const write = (stale: number): string =>
+      hourly(
+        "",
+        (end) => `${end - 3540},1\n${end - 3000},2${end > T0 + stale * HOUR ? `\n${sample(end - 600)}` : ""}`,
+      );
+
+    expect(closesOf(write(2))).to.deep.equal(closesOf(BINANCE).slice(2));
+    expect(read(write(2)).times?.[0]).to.contain("unless you add --times held (2)");
+    expect(() => read(write(24))).to.throw(MarketDataError, /50 % of the hours .* --times held/);
+  });
+
+  it("obeys --times start beside stray rows", () => {
+    const text = hourly("", (end) => `${end - HOUR},${priceAt(end)}`);
+    const found = read(`${text}\n${T0 + 60.1 * HOUR},1\n${T0 + 61.1 * HOUR},1`, "start");
+
+    expect(found.firstHour).to.equal(T0 + HOUR);
+    expect(found.times?.[0]).to.contain("are left out (2)");
+  });
+
+  it("reads an asset in the usual dollar, and names its other pairs", () => {
+    const found = read(
+      hourly(`close_time,close,symbol\n${T0},1,ETH/BUSD`, (end) => `${sample(end)},ETH/USDT`),
+    );
+
+    expect(found.closes).to.deep.equal(read(BINANCE).closes);
+    expect(found.notices.join()).to.contain("ETH/BUSD is left out");
   });
 
   it("counts no round early, and holds it for an hour beyond the heartbeat", () => {
