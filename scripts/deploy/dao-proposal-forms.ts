@@ -1,12 +1,12 @@
 // How a DAO's own governor takes a proposal, and whether it has that proposal already.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { AbiCoder, id as hashOfText, keccak256 } from "ethers";
+import { AbiCoder, id as hashOfText, keccak256, toUtf8String, Utf8ErrorFuncs } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
+import type { Chain } from "./chain.ts";
+import { eventsOf } from "./check-roles.ts";
 import { answerOf } from "./listings.ts";
-import type { Call, Plan } from "./plan.ts";
+import type { Call, Plan, Step } from "./plan.ts";
 import { argumentsOf } from "./timelock.ts";
 
 /** OpenZeppelin's governor may number its proposals from version 5.3 on. Compound's does that in `hashProposal`. */
@@ -68,33 +68,48 @@ export async function findSubmission(
   }
 }
 
-function readDescription(folder: string): unknown {
-  try {
-    return (JSON.parse(readFileSync(join(folder, "calls.json"), "utf8")) as { description?: unknown })
-      .description;
-  } catch {
-    return undefined;
-  }
-}
+const CREATED = ["uint256", "address", "address[]", "uint256[]", "string[]", "bytes[]", "uint256", "uint256"];
 
 /**
- * The proposal in a folder, if it is under way with these calls. Its text may quote figures that have moved since, but only
- * that text queues and executes it.
+ * The newest proposal with these calls that is under way. A step's own text may quote figures that move, such as a model's
+ * record, so the text that queues and executes the proposal is taken from the chain.
  */
-export async function findWritten(
-  plan: Plan,
+export async function findUnderWay(
+  {
+    plan,
+    chain,
+    fromBlock,
+  }: { readonly plan: Plan; readonly chain: Chain; readonly fromBlock?: number | undefined },
   governor: string,
-  calls: readonly Call[],
-  folder: string,
+  steps: readonly Step[],
 ): Promise<Submission | undefined> {
-  const written = readDescription(folder);
-  if (typeof written !== "string") return undefined;
+  if (fromBlock === undefined || steps.every(({ description }) => description === undefined))
+    return undefined;
 
-  const found = await findSubmission(plan, governor, calls, (attempt) =>
-    attempt === 1 ? written : String(attempt),
+  const wanted = String(argumentsOf(steps).slice(0, 3)).toLowerCase();
+  const logs = await eventsOf(
+    { rpc: chain.rpc, fromBlock },
+    governor,
+    `ProposalCreated(${CREATED.join()},string)`,
   );
-  return found.description === written && found.progress !== undefined ? found : undefined;
+
+  for (const { data } of logs.toReversed()) {
+    // A stranger's text need not be valid UTF-8.
+    const fields: readonly unknown[] = AbiCoder.defaultAbiCoder().decode([...CREATED, "bytes"], data);
+    if (String([fields[2], fields[3], fields[5]]).toLowerCase() !== wanted) continue;
+
+    const text = toUtf8String(String(fields[CREATED.length]), Utf8ErrorFuncs.replace);
+    const found = await findSubmission(plan, governor, steps, (attempt) =>
+      attempt === 1 ? text : String(attempt),
+    );
+    if (found.progress !== undefined) return found;
+  }
+
+  return undefined;
 }
+
+export const describeUnderWay = (governor: string, progress: string, hasOtherText: boolean): string =>
+  `The governor ${governor} has this proposal already. It ${progress}.${hasOtherText ? " The files have the text that its proposer submitted." : ""}`;
 
 /** The most calls that one proposal of Venus may have. */
 export const readVenusLimit = async (plan: Plan, governor: string): Promise<number> =>

@@ -3,7 +3,13 @@ import { join } from "node:path";
 import { Interface } from "ethers";
 import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { Cancelling } from "./core.ts";
-import { findSubmission, findVenusSubmission, findWritten, readVenusLimit } from "./dao-proposal-forms.ts";
+import {
+  describeUnderWay,
+  findSubmission,
+  findUnderWay,
+  findVenusSubmission,
+  readVenusLimit,
+} from "./dao-proposal-forms.ts";
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -31,13 +37,14 @@ export async function askParties(
 }
 
 interface DaoDeployment extends Pick<OpenDeployment, "plan" | "chain" | "folder"> {
+  readonly fromBlock?: number | undefined;
   /** Contracts that the calls name besides those of the plan. */
   readonly contracts?: OpenDeployment["input"]["protocol"]["contracts"];
 }
 
 /** Writes one proposal with these calls of the DAO's timelock, and says how to submit it. */
 export async function askDao(
-  { plan, chain, folder, contracts }: DaoDeployment,
+  { plan, chain, folder, fromBlock, contracts }: DaoDeployment,
   canceller: Cancelling,
   open: readonly Step[],
 ): Promise<void> {
@@ -47,7 +54,8 @@ export async function askDao(
   const place = join(folder, "dao-proposal");
   const { description, progress, forms } = await (isVenus
     ? findVenusSubmission(plan, governor, steps, describe(1))
-    : ((await findWritten(plan, governor, steps, place)) ?? findSubmission(plan, governor, steps, describe)));
+    : ((await findUnderWay({ plan, chain, fromBlock }, governor, steps)) ??
+      findSubmission(plan, governor, steps, describe)));
 
   const others = {
     ...contracts,
@@ -63,7 +71,7 @@ export async function askDao(
   say(
     progress === undefined
       ? `Send governor.propose of calls.json to the governor ${governor}. ${isVenus ? "Then run this again, which writes the proposal's id into the other two calls. " : ""}After the vote send governor.queue, and after the timelock's delay governor.execute.`
-      : `The governor ${governor} has this proposal already. It ${progress}.`,
+      : describeUnderWay(governor, progress, description !== describe(1)),
   );
   say(
     steps.length < open.length

@@ -43,7 +43,7 @@ function readName({ folder, modelHash }: ModelInput): string | undefined {
 
 function describeCard({ folder, modelHash }: ModelInput, witnesses: readonly Witness[]): string[] {
   const card = folder === undefined ? "missing" : readCard(folder);
-  const unknown = "so its accuracy on past prices is unknown. The command `judge` writes a card.";
+  const unknown = "so this proposal shows no result on past prices. The command `judge` writes a card.";
 
   if (card === "missing") return [`It comes with no model card, ${unknown}`];
   if (card === "broken") return [`Its model card cannot be read, ${unknown}`];
@@ -76,7 +76,9 @@ function describeRecords(witnesses: readonly Witness[]): string[] {
     return `Rated forecasts of member ${number}: ${record.events}. Their Brier score is ${toBrier(record.loss)}, and the committee's ${toBrier(record.committeeLoss)}.`;
   });
   if (lines.length === 0)
-    return ["It has no record on chain: `ShadowLedger` has rated no forecast of it by a present member."];
+    return [
+      "It has no record on chain from a trial: `ShadowLedger` has rated no forecast of it by a present member.",
+    ];
 
   return [
     "This was its record in `ShadowLedger` when the proposal was written. Lower is better. A short or calm trial proves little, and a member can withhold bad rounds:",

@@ -37,7 +37,7 @@ const STEADY_NOISE = 0.0004;
 export const toDay = (moment: number): string => new Date(moment * 1_000).toISOString().slice(0, 10);
 
 /** The hours that were judged, in days. */
-export const countDays = ({ moments }: Sample): number =>
+export const countDays = ({ moments }: Pick<Sample, "moments">): number =>
   Math.floor((new Set(moments).size * JUDGED_EVERY_HOURS) / 24);
 
 function chooseAssets({ closes }: HourlyCloses, { prices, asset }: HourRequest): string[] {

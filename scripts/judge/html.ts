@@ -46,7 +46,7 @@ const COMPARED: Readonly<Record<string, (comparison: Comparison) => string>> = {
   "its gain on the best baseline": ({ gain }) => changeWithin(gain.overBaseline),
   "the committee's gain from the seat": ({ gain }) => changeWithin(gain.ofSeat),
   "the best constant's gain on the committee": ({ gain }) => changeWithin(gain.ofConstant),
-  "separate falls": ({ episodes }) => String(episodes),
+  "separate falls of one asset, at most": ({ episodes }) => String(episodes),
 };
 
 const listSections = ({ overall, falls, sizes, crises, assets, correlations }: Measures): string[] => [
@@ -72,7 +72,7 @@ const listSections = ({ overall, falls, sizes, crises, assets, correlations }: M
     "Assets",
     "The chances are those of a 5 % fall.",
     ["asset", ...SLICE],
-    assets.map((asset) => [asset.name, ...listSlice(asset)]),
+    assets.map((asset) => [`${asset.name}, ${asset.days} days`, ...listSlice(asset)]),
   ),
   toSection(
     "Correlation with the members",

@@ -63,7 +63,7 @@ async function runModels(
   const tell = startProgress(rows.length);
   const all = await forecast(history, rows, [...distinct.values()], {
     progress: (done) => {
-      tell(rows.length - done, "Running the models");
+      if (baselines.length > 0) tell(rows.length - done, "Running the models");
     },
   });
   const find = (one: Forecaster): Forecast =>

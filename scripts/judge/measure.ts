@@ -10,7 +10,7 @@ import { calibrationLine, reliability } from "../evaluation/metrics/calibration.
 import type { ReliabilityBin } from "../evaluation/metrics/calibration.ts";
 import { mean } from "../evaluation/metrics/probability.ts";
 import { correlation } from "../evaluation/metrics/ranking.ts";
-import { eventsOf, pick, placesWhere, said } from "../evaluation/sample.ts";
+import { countEpisodes, eventsOf, pick, placesWhere, said } from "../evaluation/sample.ts";
 import type { Sample } from "../evaluation/sample.ts";
 import { subjectOf } from "../evaluation/subjects.ts";
 import type { Subject } from "../evaluation/subjects.ts";
@@ -43,6 +43,7 @@ export interface Chances extends Pair<number> {
 /** Some of the rows, with their chances of the main fall. */
 export interface Slice extends Chances {
   readonly name: string;
+  readonly days: number;
   readonly brier: Pair<number>;
 }
 
@@ -91,8 +92,25 @@ const mapPair = <From, To>({ model, committee }: Pair<From>, change: (value: Fro
 export const averageChances = (forecasts: Forecasts): Pair<number> =>
   mapPair(pairUp(forecasts), ({ at }) => mean(at(MAIN_FALL_BPS)));
 
+/** Of the asset that fell most often. Assets fall together, so their falls do not add up, and a steady one takes none away. */
+export function countFalls(sample: Pick<Sample, "rows" | "moments" | "min24">, fallBps: number): number {
+  const events = eventsOf(sample, fallBps);
+  const ofAssets = Map.groupBy(
+    events.keys().filter((row) => events[row] === 1),
+    (row) => sample.rows.asset[row],
+  );
+
+  const counts = [...ofAssets.values()].map((rows) =>
+    countEpisodes(
+      { moments: pick(sample.moments, Uint32Array.from(rows)) },
+      new Uint8Array(rows.length).fill(1),
+    ),
+  );
+  return Math.max(0, ...counts);
+}
+
 function compare(sample: Sample, column: Column, pair: Pair<Scorer>, withSeat: Scorer): Comparison {
-  const { fallsBps, episodes, bestBaseline, measureLoss } = column;
+  const { fallsBps, bestBaseline, measureLoss } = column;
   const { model, committee } = mapPair(pair, measureLoss);
   const seated = measureLoss(withSeat);
   const baseline = measureLoss(bestBaseline);
@@ -102,7 +120,7 @@ function compare(sample: Sample, column: Column, pair: Pair<Scorer>, withSeat: S
 
   return {
     fallsBps,
-    episodes,
+    episodes: countFalls(sample, Math.min(...fallsBps)),
     baseline: bestBaseline.id,
     brier: {
       model: measureBrier(model, sample),
@@ -130,6 +148,7 @@ function measureSlices(
 
   const slice = (name: string, places: Uint32Array): Slice => ({
     name,
+    days: countDays({ moments: pick(moments, places) }),
     ...mapPair(pair, ({ at }) => mean(pick(at(MAIN_FALL_BPS), places))),
     observed: mean(pick(events, places)),
     brier: mapPair(losses, (loss) => mean(pick(loss, places))),

@@ -5,6 +5,7 @@ import { changeWithin, num, percent } from "../evaluation/cells.ts";
 import { describeBrier } from "../evaluation/compare.ts";
 import type { Interval } from "../evaluation/metrics/bootstrap.ts";
 import type { Verdict } from "./card.ts";
+import { MAIN_FALL_BPS } from "./measure.ts";
 import type { Chances, Measures, Pair } from "./measure.ts";
 import type { NamedModel } from "./models.ts";
 
@@ -64,17 +65,21 @@ function describeCorrelation({ correlations }: Measures): string {
 export function summarize(measures: Measures, seats: readonly NamedModel[]): string[] {
   const { from, to, days, seat, overall, assets, crises, calibration } = measures;
   const { brier, gain, baseline, episodes } = overall;
+  const main = measures.sizes.find(({ fallBps }) => fallBps === MAIN_FALL_BPS);
   const won = crises.filter((crisis) => crisis.brier.model < crisis.brier.committee).length;
   const nameSlope = (slope: number | null): string => (slope === null ? "undefined" : num(slope, 2));
 
   return [
-    `It was judged on ${nameSome(assets.map(({ name }) => name))}: ${days} days from ${from} to ${to}, with ${episodes} separate falls of 5 %.`,
+    `It was judged on ${nameSome(assets.map(({ name }) => name))}: ${days} days from ${from} to ${to}, with up to ${episodes} separate falls of 5 % for one asset.`,
     `Its Brier score is ${describeBrier(brier.model)}, and the committee's ${num(brier.committee.mean, 4)}. Lower is better, and brackets give 90 % bounds.`,
     `It gains ${changeWithin(gain.overCommittee)} on the committee, and ${changeWithin(gain.overBaseline)} on the best baseline, ${baseline}.`,
-    `With it in the seat of member ${seat} (${seats[seat]?.id ?? ""}), the committee of ${seats.length} gains ${changeWithin(gain.ofSeat)}.`,
+    `With it in the seat of member ${seat} (${seats[seat]?.id ?? ""}), the committee of ${seats.length} gains ${changeWithin(gain.ofSeat)}. A median can hide one bad member.`,
+    `It gave a 5 % fall a mean chance of ${percent(main?.model)}, and the fall followed ${percent(main?.observed)} of the hours.`,
     `Its calibration slope is ${nameSlope(calibration.model.slope)}, and the committee's ${nameSlope(calibration.committee.slope)}. Below 1 is overconfident.`,
     ...(crises.length > 0
-      ? [`It beat the committee in ${won} of ${crises.length} ${crises.length === 1 ? "crisis" : "crises"}.`]
+      ? [
+          `It beat the committee in ${won} of ${crises.length} ${crises.length === 1 ? "crisis" : "crises"}. Chances that are always too high win there too.`,
+        ]
       : []),
     describeCorrelation(measures),
   ];

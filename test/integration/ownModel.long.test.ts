@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "chai";
-import { JsonRpcProvider } from "ethers";
+import { JsonRpcProvider, id } from "ethers";
 import type { CheckState } from "../../committee/page/check-types.ts";
 import type { TrialModel } from "../../committee/page/trial-types.ts";
 import type { PageState } from "../../committee/page/types.ts";
@@ -144,10 +144,8 @@ describe("A developer who follows the guide to an own model", function () {
       governor: Record<string, string>;
     };
     const provider = new JsonRpcProvider(dev.rpcUrl);
-    await (
-      await provider.getSigner(24)
-    ).sendTransaction({ to: governor["address"]!, data: governor["propose"]! });
-    provider.destroy();
+    const proposer = await provider.getSigner(24);
+    await proposer.sendTransaction({ to: governor["address"]!, data: governor["propose"]! });
 
     runJudge(
       folder,
@@ -156,9 +154,14 @@ describe("A developer who follows the guide to an own model", function () {
       "--prices",
       writePrices(join(folder, "prices"), "2024-01-01", 60),
     );
+    rmSync(join(folder, "deployments/dev/proposal"), { recursive: true });
     expect(await draft()).to.equal(first);
 
-    rmSync(join(folder, "deployments/dev/proposal"), { recursive: true });
+    // `cancel` takes the arguments of `queue`.
+    const cancel =
+      id("cancel(address[],uint256[],bytes[],bytes32)").slice(0, 10) + governor["queue"]!.slice(10);
+    await proposer.sendTransaction({ to: governor["address"]!, data: cancel });
+    provider.destroy();
     expect(await draft())
       .to.contain(`- No verdict on ${TRANSFORMER}`)
       .and.contain("not the one that sits now");

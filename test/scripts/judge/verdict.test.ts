@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { countFalls } from "../../../scripts/judge/measure.ts";
 import { rateGain } from "../../../scripts/judge/verdict.ts";
 
 describe("The verdict on a model's gain", () => {
@@ -17,4 +18,28 @@ describe("The verdict on a model's gain", () => {
       expect(rateGain({ mean, lo, hi }, constantGain)).to.equal(verdict);
     });
   }
+});
+
+describe("The count of separate falls", () => {
+  it("grows neither with assets that fall together, nor shrinks with steady ones", () => {
+    const falling = [-0.1, -0.1, 0, 0, -0.1];
+    const count = (...assets: readonly number[][]): number => {
+      const asset = Uint16Array.from(assets.flatMap((days, number) => days.map(() => number)));
+      const hour = Int32Array.from(assets.flatMap((days) => days.map((_, day) => 24 * day)));
+      const moments = Float64Array.from(hour, (one) => 3_600 * one);
+
+      return countFalls(
+        { rows: { length: hour.length, asset, hour }, moments, min24: Float64Array.from(assets.flat()) },
+        5_00,
+      );
+    };
+    const steady = Array<number[]>(9).fill([0, 0, 0, 0, 0]);
+
+    expect([
+      count(falling),
+      count(falling, falling),
+      count(falling, ...steady),
+      count(...steady),
+    ]).to.deep.equal([2, 2, 2, 0]);
+  });
 });
