@@ -1,5 +1,5 @@
 // How a DAO's own governor takes a proposal, and whether it has that proposal already.
-import { AbiCoder, id as hashOfText, keccak256, toUtf8String, Utf8ErrorFuncs } from "ethers";
+import { AbiCoder, id as hashOfText, keccak256 } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
@@ -31,13 +31,14 @@ const UNDER_WAY: ReadonlyMap<bigint | null, string> = new Map([
   [4n, "has passed: send governor.queue of calls.json"],
   [5n, "is queued: send governor.execute of calls.json after the timelock's delay"],
 ]);
+const CANCELED = 2n;
 const QUEUED = 5n;
 
 export interface Submission {
   readonly description: string;
   /** Where the governor has the proposal already: how far it has come. */
   readonly progress: string | undefined;
-  /** The governor's calldata, where it is not OpenZeppelin's. `queue` and `execute` are null until the proposal has its id. */
+  /** The governor's calldata, where it is not OpenZeppelin's for this text. `queue` and `execute` are null until the proposal has its id. */
   readonly forms?: Readonly<Record<"propose" | "queue" | "execute", string | null>>;
 }
 
@@ -60,56 +61,78 @@ export async function findSubmission(
       (await answerOf(plan, NUMBERING.at(governor).hashProposal(...proposal))) ??
       BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(types, proposal)));
 
-    const state = await answerOf(plan, governorAbi.at(governor).state(id));
-    const isVetoed =
-      state === QUEUED && (await answerOf(plan, governorAbi.at(governor).proposalEta(id))) === 0n;
-    if (state === null || (UNDER_WAY.has(state) && !isVetoed))
-      return { description, progress: UNDER_WAY.get(state) };
+    const state = await readState(plan, governor, id);
+    if (state === null || UNDER_WAY.has(state)) return { description, progress: UNDER_WAY.get(state) };
   }
+}
+
+/** Null for an unknown proposal. An old governor still calls one queued that was cancelled in its timelock. */
+async function readState(plan: Plan, governor: string, id: bigint): Promise<bigint | null> {
+  const state = await answerOf(plan, governorAbi.at(governor).state(id));
+  const isVetoed =
+    state === QUEUED && (await answerOf(plan, governorAbi.at(governor).proposalEta(id))) === 0n;
+
+  return isVetoed ? CANCELED : state;
 }
 
 const CREATED = ["uint256", "address", "address[]", "uint256[]", "string[]", "bytes[]", "uint256", "uint256"];
 
 /**
- * The newest proposal with these calls that is under way. A step's own text may quote figures that move, such as a model's
- * record, so the text that queues and executes the proposal is taken from the chain.
+ * A step's own text may quote figures that move, such as a model's record, so its proposal is found by its calls. Of several,
+ * the one that has come furthest counts, and then the oldest. Anybody may have written its text, so only the hash is used.
  */
 export async function findUnderWay(
   {
     plan,
     chain,
     fromBlock,
-  }: { readonly plan: Plan; readonly chain: Chain; readonly fromBlock?: number | undefined },
+  }: { readonly plan: Plan; readonly chain: Pick<Chain, "rpc">; readonly fromBlock?: number | undefined },
   governor: string,
   steps: readonly Step[],
+  description: string,
 ): Promise<Submission | undefined> {
-  if (fromBlock === undefined || steps.every(({ description }) => description === undefined))
-    return undefined;
+  if (fromBlock === undefined || steps.every((step) => step.description === undefined)) return undefined;
 
-  const wanted = String(argumentsOf(steps).slice(0, 3)).toLowerCase();
+  const [targets, values, calldatas] = argumentsOf(steps);
+  const wanted = String([targets, values, calldatas]).toLowerCase();
   const logs = await eventsOf(
     { rpc: chain.rpc, fromBlock },
     governor,
     `ProposalCreated(${CREATED.join()},string)`,
   );
 
-  for (const { data } of logs.toReversed()) {
-    // A stranger's text need not be valid UTF-8.
-    const fields: readonly unknown[] = AbiCoder.defaultAbiCoder().decode([...CREATED, "bytes"], data);
-    if (String([fields[2], fields[3], fields[5]]).toLowerCase() !== wanted) continue;
+  const live: { state: bigint; name: string; hash: string }[] = [];
+  for (const { data } of logs) {
+    // The text is read as bytes, because it need not be valid UTF-8.
+    const fields = [...AbiCoder.defaultAbiCoder().decode([...CREATED, "bytes"], data)].map(String);
+    const [id = "", proposer = "", itsTargets, itsValues, , itsCalldatas, , , text = ""] = fields;
+    if (String([itsTargets, itsValues, itsCalldatas]).toLowerCase() !== wanted) continue;
 
-    const text = toUtf8String(String(fields[CREATED.length]), Utf8ErrorFuncs.replace);
-    const found = await findSubmission(plan, governor, steps, (attempt) =>
-      attempt === 1 ? text : String(attempt),
-    );
-    if (found.progress !== undefined) return found;
+    const state = await readState(plan, governor, BigInt(id));
+    if (state !== null && UNDER_WAY.has(state))
+      live.push({ state, name: `${id} by ${proposer}`, hash: keccak256(text) });
   }
 
-  return undefined;
-}
+  const [found, ...others] = live.toSorted((a, b) => Number(b.state - a.state));
+  if (found === undefined) return undefined;
 
-export const describeUnderWay = (governor: string, progress: string, hasOtherText: boolean): string =>
-  `The governor ${governor} has this proposal already. It ${progress}.${hasOtherText ? " The files have the text that its proposer submitted." : ""}`;
+  const calls = governorAbi.at(governor);
+  const sentences = [
+    UNDER_WAY.get(found.state),
+    `It is proposal ${found.name}${found.hash === hashOfText(description) ? "" : ", whose text differs from that of proposal.md"}`,
+    ...others.map(({ name }) => `Proposal ${name} has the same calls`),
+  ];
+
+  return {
+    description,
+    progress: sentences.join(". "),
+    forms: {
+      propose: calls.propose(targets, values, calldatas, description).data,
+      queue: calls.queue(targets, values, calldatas, found.hash).data,
+      execute: calls.execute(targets, values, calldatas, found.hash).data,
+    },
+  };
+}
 
 /** The most calls that one proposal of Venus may have. */
 export const readVenusLimit = async (plan: Plan, governor: string): Promise<number> =>

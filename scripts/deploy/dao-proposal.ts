@@ -3,13 +3,7 @@ import { join } from "node:path";
 import { Interface } from "ethers";
 import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { Cancelling } from "./core.ts";
-import {
-  describeUnderWay,
-  findSubmission,
-  findUnderWay,
-  findVenusSubmission,
-  readVenusLimit,
-} from "./dao-proposal-forms.ts";
+import { findSubmission, findUnderWay, findVenusSubmission, readVenusLimit } from "./dao-proposal-forms.ts";
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -51,12 +45,12 @@ export async function askDao(
   const { governor, timelock: executor, isVenus = false } = canceller;
   const steps = proposedSteps(open).slice(0, isVenus ? await readVenusLimit(plan, governor) : Infinity);
   const describe = (attempt: number): string => describeProposal(canceller, steps, attempt);
-  const place = join(folder, "dao-proposal");
   const { description, progress, forms } = await (isVenus
     ? findVenusSubmission(plan, governor, steps, describe(1))
-    : ((await findUnderWay({ plan, chain, fromBlock }, governor, steps)) ??
+    : ((await findUnderWay({ plan, chain, fromBlock }, governor, steps, describe(1))) ??
       findSubmission(plan, governor, steps, describe)));
 
+  const place = join(folder, "dao-proposal");
   const others = {
     ...contracts,
     DaoTimelock: plan.at("TimelockController", executor),
@@ -71,7 +65,7 @@ export async function askDao(
   say(
     progress === undefined
       ? `Send governor.propose of calls.json to the governor ${governor}. ${isVenus ? "Then run this again, which writes the proposal's id into the other two calls. " : ""}After the vote send governor.queue, and after the timelock's delay governor.execute.`
-      : describeUnderWay(governor, progress, description !== describe(1)),
+      : `The governor ${governor} has this proposal already. It ${progress}.`,
   );
   say(
     steps.length < open.length

@@ -6,7 +6,7 @@ import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";
-import { describeUnderWay, findUnderWay } from "./dao-proposal-forms.ts";
+import { findUnderWay } from "./dao-proposal-forms.ts";
 import { describeModelProposal } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
@@ -192,10 +192,13 @@ export const askOthers = async (
   const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
-  const place = join(folder, "proposal");
-  const submitted = isVote ? await findUnderWay(deployment, governor, steps) : undefined;
-  const description = submitted?.description ?? describeModelProposal(steps);
-  const tried = await writeProposal(place, { ...about, description });
+  const description = describeModelProposal(steps);
+  const submitted = isVote ? await findUnderWay(deployment, governor, steps, description ?? "") : undefined;
+  const tried = await writeProposal(join(folder, "proposal"), {
+    ...about,
+    description,
+    forms: submitted?.forms,
+  });
   say(
     `\nThe deployer's part is over. The rest takes rights of ${isVote || executor === proposer ? "the DAO" : `${name}'s admin`} ${executor}:`,
   );
@@ -203,8 +206,12 @@ export const askOthers = async (
   say(
     `${tried} ${folder}/proposal/ has it in words, and for governors, timelocks, Safes and Aave's governance.`,
   );
-  if (isVote && submitted?.progress !== undefined)
-    say(describeUnderWay(governor, submitted.progress, description !== describeModelProposal(steps)));
+  if (isVote && submitted?.progress !== undefined) {
+    say(
+      `The governor ${governor} has this proposal already. It ${submitted.progress}. Run this again once it is executed.`,
+    );
+    return;
+  }
   if (steps.length < left.length) {
     say(
       "Afterwards run this again: what is left anybody may send, and one transaction does not take it all.",

@@ -96,7 +96,7 @@ export const averageChances = (forecasts: Forecasts): Pair<number> =>
 export function countFalls(sample: Pick<Sample, "rows" | "moments" | "min24">, fallBps: number): number {
   const events = eventsOf(sample, fallBps);
   const ofAssets = Map.groupBy(
-    events.keys().filter((row) => events[row] === 1),
+    placesWhere(events.length, (row) => events[row] === 1),
     (row) => sample.rows.asset[row],
   );
 

@@ -133,19 +133,19 @@ describe("A developer who follows the guide to an own model", function () {
     expect(text).to.contain("Member 0's `modelHash` changes").and.to.contain("What else this proposal does");
   });
 
-  it("tells voters the model's record and its card, and keeps the text of a proposal that is under way", async () => {
+  it("tells voters the model's record and its card, and can still queue a proposal that has an earlier text", async () => {
+    type Calls = Readonly<Record<"address" | "propose" | "queue", string>>;
     const draft = (): Promise<string> => draftWith(() => undefined);
-    const first = await draft();
-    expect(first)
+    const readCalls = (): Calls =>
+      (readJson("deployments/dev/proposal/calls.json") as { governor: Calls }).governor;
+    expect(await draft())
       .to.contain("comes with no model card")
       .and.match(/Rated forecasts of member \d: [1-9]/);
 
-    const { governor } = readJson("deployments/dev/proposal/calls.json") as {
-      governor: Record<string, string>;
-    };
+    const first = readCalls();
     const provider = new JsonRpcProvider(dev.rpcUrl);
     const proposer = await provider.getSigner(24);
-    await proposer.sendTransaction({ to: governor["address"]!, data: governor["propose"]! });
+    await proposer.sendTransaction({ to: first.address, data: first.propose });
 
     runJudge(
       folder,
@@ -155,16 +155,15 @@ describe("A developer who follows the guide to an own model", function () {
       writePrices(join(folder, "prices"), "2024-01-01", 60),
     );
     rmSync(join(folder, "deployments/dev/proposal"), { recursive: true });
-    expect(await draft()).to.equal(first);
-
-    // `cancel` takes the arguments of `queue`.
-    const cancel =
-      id("cancel(address[],uint256[],bytes[],bytes32)").slice(0, 10) + governor["queue"]!.slice(10);
-    await proposer.sendTransaction({ to: governor["address"]!, data: cancel });
-    provider.destroy();
     expect(await draft())
       .to.contain(`- No verdict on ${TRANSFORMER}`)
       .and.contain("not the one that sits now");
+    expect(readCalls().queue).to.equal(first.queue);
+
+    // `cancel` takes the arguments of `queue`.
+    const cancel = id("cancel(address[],uint256[],bytes[],bytes32)").slice(0, 10) + first.queue.slice(10);
+    await proposer.sendTransaction({ to: first.address, data: cancel });
+    provider.destroy();
   });
 
   it("has the DAO vote it into a seat", async () => {
