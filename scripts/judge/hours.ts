@@ -58,7 +58,9 @@ function chooseAssets({ closes }: HourlyCloses, { prices, asset }: HourRequest):
 }
 
 function listSeenRanges({ id, trained }: ForecastManifest): { from: number; to: number }[] {
-  const ranges = namesTrainingDates(trained) ? [trained.range, ...trained.calibration].map(inSeconds) : [];
+  const ranges: readonly { from: number; to: number }[] = namesTrainingDates(trained)
+    ? [trained.range, ...trained.calibration].map(inSeconds)
+    : [];
   if (ranges.some(({ from, to }) => from > to))
     refuse(`A range under "trained" in the manifest of ${id} ends before it begins: correct it.`);
 

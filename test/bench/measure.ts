@@ -46,7 +46,7 @@ const partsFor = ({ markdown, book, data = "", rounds, beside, against, pairs }:
   growth: () => measureGrowth(rounds),
   hooks: measureHookGas,
   idle: measureIdleRequests,
-  judge: () => measureJudge(data),
+  judge: () => Promise.resolve(measureJudge(data)),
   ledger: measureLedgerGas,
   liquidity: measureLiquidityGas,
   models: measureModels,
