@@ -52,6 +52,11 @@ export async function readChanges(input: CheckInput): Promise<Changes> {
 /** IModelRegistry.Stage. */
 const STAGE = { unknown: 0n, shadow: 2n, active: 3n, retired: 4n } as const;
 
+/** It is not sent from here, because that would void a proposal that is under way. */
+const adviseRegistering = ({ to, data }: Call): string =>
+  "The trial's proposal also registers the model, so it fails if somebody else registers it first. Unless it is submitted " +
+  `already, you can rule that out: send this from any account, and run this again.\n  to ${to}\n  data ${data}`;
+
 /** A new model goes into shadow first. The committee changes once all its models may count. */
 async function committeeChanges({
   breakwater,
@@ -80,11 +85,10 @@ async function committeeChanges({
           () => false,
           () => true,
         ));
+      const registration = callOf(registry, "propose", [...args]);
+      if (!isProposed) later.push(adviseRegistering(registration));
       tried.push(model);
-      shadows.push(
-        ...(isProposed ? [] : [callOf(registry, "propose", [...args])]),
-        callOf(registry, "startShadow", [...args]),
-      );
+      shadows.push(...(isProposed ? [] : [registration]), callOf(registry, "startShadow", [...args]));
       later.push(
         `The model of ${cardUri} has to be in shadow for ${shadowTime} seconds before the committee can change.`,
       );

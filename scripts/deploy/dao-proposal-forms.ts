@@ -43,7 +43,7 @@ export interface Submission {
 }
 
 /** A governor takes the same calls with the same description only once, so a later attempt gets another description. */
-export async function findSubmission(
+async function chooseText(
   plan: Plan,
   governor: string,
   calls: readonly Call[],
@@ -75,18 +75,32 @@ async function readState(plan: Plan, governor: string, id: bigint): Promise<bigi
   return isVetoed ? CANCELED : state;
 }
 
+interface GovernorSource {
+  readonly plan: Plan;
+  readonly chain: Pick<Chain, "rpc">;
+  readonly fromBlock?: number | undefined;
+}
+
+/** Either the proposal that is under way, or a text that the governor will take. */
+export async function findSubmission(
+  source: GovernorSource,
+  governor: string,
+  steps: readonly Step[],
+  describe: (attempt: number) => string,
+): Promise<Submission> {
+  const own = await chooseText(source.plan, governor, steps, describe);
+
+  return (await findUnderWay(source, governor, steps, own.description)) ?? own;
+}
+
 const CREATED = ["uint256", "address", "address[]", "uint256[]", "string[]", "bytes[]", "uint256", "uint256"];
 
 /**
  * A step's own text may quote figures that move, such as a model's record, so its proposal is found by its calls. Of several,
  * the one that has come furthest counts, and then the oldest. Anybody may have written its text, so only the hash is used.
  */
-export async function findUnderWay(
-  {
-    plan,
-    chain,
-    fromBlock,
-  }: { readonly plan: Plan; readonly chain: Pick<Chain, "rpc">; readonly fromBlock?: number | undefined },
+async function findUnderWay(
+  { plan, chain, fromBlock }: GovernorSource,
   governor: string,
   steps: readonly Step[],
   description: string,

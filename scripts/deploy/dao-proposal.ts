@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Interface } from "ethers";
 import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { Cancelling } from "./core.ts";
-import { findSubmission, findUnderWay, findVenusSubmission, readVenusLimit } from "./dao-proposal-forms.ts";
+import { findSubmission, findVenusSubmission, readVenusLimit } from "./dao-proposal-forms.ts";
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -47,8 +47,7 @@ export async function askDao(
   const describe = (attempt: number): string => describeProposal(canceller, steps, attempt);
   const { description, progress, forms } = await (isVenus
     ? findVenusSubmission(plan, governor, steps, describe(1))
-    : ((await findUnderWay({ plan, chain, fromBlock }, governor, steps, describe(1))) ??
-      findSubmission(plan, governor, steps, describe)));
+    : findSubmission({ plan, chain, fromBlock }, governor, steps, describe));
 
   const place = join(folder, "dao-proposal");
   const others = {

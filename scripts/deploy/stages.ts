@@ -6,8 +6,8 @@ import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";
-import { findUnderWay } from "./dao-proposal-forms.ts";
-import { describeModelProposal } from "./model-proposals.ts";
+import { findSubmission } from "./dao-proposal-forms.ts";
+import { describeModelProposal, numberTitle } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
@@ -193,10 +193,13 @@ export const askOthers = async (
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
   const description = describeModelProposal(steps);
-  const submitted = isVote ? await findUnderWay(deployment, governor, steps, description ?? "") : undefined;
+  const submitted =
+    isVote && description !== undefined
+      ? await findSubmission(deployment, governor, steps, (attempt) => numberTitle(description, attempt))
+      : undefined;
   const tried = await writeProposal(join(folder, "proposal"), {
     ...about,
-    description,
+    description: submitted?.description ?? description,
     forms: submitted?.forms,
   });
   say(

@@ -227,6 +227,13 @@ describe("A developer who follows the guide to an own model", function () {
     const model = join(folder, ".breakwater/models/my-logistic");
 
     nameModel(model);
+    const [deploy = ""] = readStep(2).split("\n");
+    const [, to = "", data = ""] = /run this again\.\n +to (\w+)\n +data (\w+)/.exec(await run(deploy))!;
+    const provider = new JsonRpcProvider(dev.rpcUrl);
+    await (await provider.getSigner(24)).sendTransaction({ to, data });
+    provider.destroy();
+    expect(await run(deploy)).not.to.contain("also registers the model");
+
     expect(await runStep(2)).to.contain("Voting on “Try my-logistic in shadow” has closed.");
 
     for (const node of [0, 1]) editNode(node, (config) => (config.ledger.shadow.model = model));
