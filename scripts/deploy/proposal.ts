@@ -76,7 +76,7 @@ const show = (value: unknown, type: ParamType, names: Names): string => {
 const PAYLOADS_CONTROLLER = new Abi([
   "function createPayload((address target, bool withDelegateCall, uint8 accessLevel, uint256 value, string signature, bytes callData)[] actions) returns (uint40)",
 ]);
-const DESCRIPTION = "Let Breakwater act on this market within its reviewed policies.";
+export const DESCRIPTION = "Let Breakwater act on this market within its reviewed policies.";
 
 /** The delay of an executor that is OpenZeppelin's timelock; null for any other. */
 const delayOf = async (timelock: TimelockController): Promise<bigint | null> => {

@@ -10,7 +10,7 @@ import { findSubmission } from "./dao-proposal-forms.ts";
 import { describeModelProposal, numberTitle } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
-import { proposedSteps, writeProposal } from "./proposal.ts";
+import { DESCRIPTION, proposedSteps, writeProposal } from "./proposal.ts";
 import { toCancellerKeys, writeRecord } from "./record.ts";
 
 // What a first deployment and a change of a live one both do.
@@ -192,11 +192,10 @@ export const askOthers = async (
   const { contracts: others, name } = input.protocol;
   const steps = proposedSteps(left);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
-  const description = describeModelProposal(steps);
-  const submitted =
-    isVote && description !== undefined
-      ? await findSubmission(deployment, governor, steps, (attempt) => numberTitle(description, attempt))
-      : undefined;
+  const description = describeModelProposal(steps) ?? DESCRIPTION;
+  const submitted = isVote
+    ? await findSubmission(deployment, governor, steps, (attempt) => numberTitle(description, attempt))
+    : undefined;
   const tried = await writeProposal(join(folder, "proposal"), {
     ...about,
     description: submitted?.description ?? description,
