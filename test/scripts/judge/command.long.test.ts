@@ -6,6 +6,7 @@ import { addEvidence } from "../../../scripts/deploy/model-evidence.ts";
 import type { Witness } from "../../../scripts/deploy/model-evidence.ts";
 import { describeTrial } from "../../../scripts/deploy/model-proposals.ts";
 import { readNamedModel } from "../../../scripts/judge/models.ts";
+import { expectNearly } from "../../fixtures/nearly.ts";
 import { USUAL_CHANCES, readFullCard, runJudge, writePrices, writeStretched } from "./fixtures.ts";
 
 const MEMBERS = ["attention-24h-10", "branches-24h-10", "scale-lstm-24h-10"];
@@ -62,7 +63,7 @@ describe("npx breakwater judge", function () {
       .and.contain("33.2 % to lose 5 %");
 
     const { gain } = readFullCard(constant).measures.overall;
-    expect(gain.ofSeat.mean, "that seat decides the median").to.be.closeTo(gain.overCommittee.mean!, 1e-4);
+    expectNearly(gain.ofSeat.mean, gain.overCommittee.mean!, 1e-4, "although that seat decides the median");
 
     const html = readFileSync(join(constant, "card.html"), "utf8");
     expect(html)
