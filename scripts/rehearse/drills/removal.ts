@@ -8,6 +8,7 @@ import type { System } from "../../fork/system.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { listRevocations } from "../lenders/revocations.ts";
 import { openLender } from "../lenders/tester.ts";
+import type { Setting } from "../lenders/types.ts";
 import { NO_POOL, isolate, listLadders, raise, readTerms, toTransaction } from "../stage.ts";
 import type { Terms } from "../stage.ts";
 import { notRun } from "../types.ts";
@@ -141,6 +142,14 @@ export async function takeBackRoles(system: System): Promise<Findings> {
   };
 }
 
+/** One after the other: a large Aave has thousands, and the fork's endpoint drops that many connections at once. */
+async function readSettings(settings: readonly Setting[]): Promise<ReadonlyMap<string, unknown>> {
+  const values = new Map<string, unknown>();
+  for (const { name, read } of settings) values.set(name, await read());
+
+  return values;
+}
+
 export async function takeBackValues(system: System): Promise<Findings> {
   const { deployment, fork } = system;
   if (deployment === null) return notRun(NO_POOL);
@@ -151,12 +160,10 @@ export async function takeBackValues(system: System): Promise<Findings> {
 
   const { admin } = deployment.input.protocol;
   const settings = await lender.listSettings();
-  const readSettings = async (): Promise<ReadonlyMap<string, unknown>> =>
-    new Map(await Promise.all(settings.map(async ({ name, read }) => [name, await read()] as const)));
 
-  const [statesBefore, before] = [await readStates(system, deployment), await readSettings()];
+  const [statesBefore, before] = [await readStates(system, deployment), await readSettings(settings)];
   for (const { use } of await listPowers(system, deployment)) await use();
-  const changed = listChanged(before, await readSettings());
+  const changed = listChanged(before, await readSettings(settings));
   await revoke(system);
 
   let longestWaitS = 0;
@@ -174,7 +181,7 @@ export async function takeBackValues(system: System): Promise<Findings> {
   }
 
   const left = [
-    ...listChanged(before, await readSettings()),
+    ...listChanged(before, await readSettings(settings)),
     ...listChanged(statesBefore, await readStates(system, deployment)),
   ];
   const failures =
