@@ -43,7 +43,7 @@ describe("The guide to an own model, on the packed package and on bitcoin and et
 
       expect([measures.from, measures.days > 700], name).to.deep.equal(["2023-07-05", true]);
       expect(warnings.join()).not.to.contain("flatter");
-      expect(measures.correlations[0]!.chances, `${name} moves with the members`).to.be.above(0);
+      expect(measures.correlations[0]!.chances, `${name} moves with the members`).to.be.above(0.25);
     }
   });
 });
