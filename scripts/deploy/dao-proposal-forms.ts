@@ -96,8 +96,8 @@ export async function findSubmission(
 const CREATED = ["uint256", "address", "address[]", "uint256[]", "string[]", "bytes[]", "uint256", "uint256"];
 
 /**
- * A step's own text may quote figures that move, such as a model's record, so its proposal is found by its calls. Of several,
- * the one that has come furthest counts, and then the oldest. Anybody may have written its text, so only the hash is used.
+ * A proposer may reword a text, and a model's record in it moves, so a proposal is found by its calls. Of several, the one
+ * that has come furthest counts, and then the oldest. Anybody may have written its text, so only the hash is used.
  */
 async function findUnderWay(
   { plan, chain, fromBlock }: GovernorSource,
@@ -105,7 +105,7 @@ async function findUnderWay(
   steps: readonly Step[],
   description: string,
 ): Promise<Submission | undefined> {
-  if (fromBlock === undefined || steps.every((step) => step.description === undefined)) return undefined;
+  if (fromBlock === undefined) return undefined;
 
   const [targets, values, calldatas] = argumentsOf(steps);
   const wanted = String([targets, values, calldatas]).toLowerCase();

@@ -49,7 +49,7 @@ export async function deployGate(gate: GateDeployment, key: SigningKey | undefin
   say(
     `${folder}/deployment.json has the addresses, from which npx breakwater config writes each member's node.json.`,
   );
-  await askDao(gate, canceller, voted);
+  await askDao({ ...gate, fromBlock: gate.record?.fromBlock }, canceller, voted);
 }
 
 /** Resolves with whether all is as reviewed. Before the first vote everything differs, and that is no news. */

@@ -22,9 +22,7 @@ describe("A proposal whose text has changed since it was submitted", () => {
       Promise.resolve(false),
     );
     const find = (): ReturnType<typeof findSubmission> =>
-      findSubmission(source, to, [{ ...step, description: "Ours" }], (attempt) =>
-        numberTitle("Ours\nText", attempt),
-      );
+      findSubmission(source, to, [step], (attempt) => numberTitle("Ours\nText", attempt));
 
     await dao.propose([{ ...GATED_CALL, data: "0x87654321" }], "Other calls");
     expect(await find()).to.deep.equal({ description: "Ours\nText", progress: undefined });
