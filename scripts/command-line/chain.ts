@@ -21,10 +21,10 @@ export interface Chain {
 }
 
 /** Throws a sentence if there is no endpoint, or no way to ask it through Multicall3. */
-export async function openChain(url: string, named: Hex | undefined): Promise<Chain> {
+export async function openChain(url: string, named: Hex | undefined, timeoutMs = TIMEOUT_MS): Promise<Chain> {
   const { signal } = new AbortController();
   const chainId = await readChainId(url, signal);
-  const plain = openRpc({ chainId, rpcUrls: [url] }, TIMEOUT_MS);
+  const plain = openRpc({ chainId, rpcUrls: [url] }, timeoutMs);
   try {
     const multicall = lowerHex(named ?? MULTICALL);
     const isThere = await hasCode(plain, multicall, "latest", signal);

@@ -47,11 +47,11 @@ export interface Chain {
   readonly provider: BrowserProvider;
 }
 
-const TIMEOUT_MS = 60_000;
+export const TIMEOUT_MS = 60_000;
 const FOREVER = new AbortController().signal;
 
-export async function openChain(url: string): Promise<Chain> {
-  const endpoint = openEndpoint(url, TIMEOUT_MS);
+export async function openChain(url: string, timeoutMs = TIMEOUT_MS): Promise<Chain> {
+  const endpoint = openEndpoint(url, timeoutMs);
   const chainId = Number(await endpoint.send("eth_chainId", [], FOREVER));
   const deps = { endpoints: [endpoint], chainId, clock: systemClock, log: silentLogger };
   const rpc = createRpc({ ...deps, onFailure: () => undefined });

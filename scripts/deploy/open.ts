@@ -3,7 +3,7 @@ import { getAddress } from "ethers";
 import { planOnProtocol } from "./breakwater-plan.ts";
 import type { AnyBreakwater } from "./breakwater-plan.ts";
 import { openCanceller } from "./canceller.ts";
-import { openChain } from "./chain.ts";
+import { TIMEOUT_MS, openChain } from "./chain.ts";
 import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "./network-parameters.ts";
@@ -31,9 +31,9 @@ export const openDeployment = async (
   file: string,
   url: string,
   payer: string | undefined,
-  { reviewed = readNetworkParameters(file), isChecking = false } = {},
+  { reviewed = readNetworkParameters(file), isChecking = false, timeoutMs = TIMEOUT_MS } = {},
 ) => {
-  const chain = await openChain(url);
+  const chain = await openChain(url, timeoutMs);
   const { name, chainId, parameters, members, models, proposers, brake } = reviewed;
   if (chainId !== chain.chainId) {
     throw new ParametersError(

@@ -25,6 +25,8 @@ const ROLES = ["deployer", "visitor", "keeper", "pricer", "tester", "attacker", 
 const FIRST_BLOCKS = 24;
 /** The seconds of a block, as on Ethereum. */
 export const BLOCK_S = 12;
+/** The fork has one thread, so a read waits behind all that four nodes have asked, and these may wait for the source. */
+export const FORK_TIMEOUT_MS = 300_000;
 const GAS_MONEY = parseEther("10000");
 
 export interface Transaction {
@@ -79,7 +81,7 @@ export async function startFork(source: Source, port: number) {
   for (let block = 1; block <= FIRST_BLOCKS; block++) await chain.mineAt(source.block.time + block);
   await request("hardhat_setCode", MULTICALL, MULTICALL_CODE);
 
-  const reader = await openChain(chain.httpUrl, undefined);
+  const reader = await openChain(chain.httpUrl, undefined, FORK_TIMEOUT_MS);
 
   /** Null if the call reverts. It changes nothing. */
   async function tryCall(from: string, { target, data, value = 0n }: Transaction): Promise<Hex | null> {

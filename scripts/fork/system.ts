@@ -14,7 +14,7 @@ import type { OpenDeployment } from "../deploy/open.ts";
 import { writeJson } from "../deploy/record.ts";
 import { PACE_UNCHECKED } from "../deploy/score-window.ts";
 import { DevError } from "../dev/ports.ts";
-import { startFork } from "./chain.ts";
+import { FORK_TIMEOUT_MS, startFork } from "./chain.ts";
 import type { Fork } from "./chain.ts";
 import { openDao } from "./dao.ts";
 import { deployParameters } from "./deployment.ts";
@@ -132,7 +132,7 @@ async function openDeployed({ httpUrl }: Fork, { parameters, parametersFile }: D
     return { deployment: null, plan, gate: canceller, notices: await listNotices() };
   }
 
-  const deployment = await openDeployment(parametersFile, httpUrl, undefined);
+  const deployment = await openDeployment(parametersFile, httpUrl, undefined, { timeoutMs: FORK_TIMEOUT_MS });
   const notices = [
     ...deployment.notices,
     ...(await deployment.listGateNotices()),

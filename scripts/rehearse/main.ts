@@ -1,6 +1,7 @@
 // `breakwater rehearse`: runs each drill on the same fresh deployment, and gives a verdict.
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { isError } from "ethers";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { printable, say } from "../command-line/terminal.ts";
 import { exitAfter } from "../fork/exit.ts";
@@ -79,12 +80,22 @@ async function rehearse(system: System, chosen: readonly DrillName[]): Promise<R
   };
 }
 
+/** ethers calls every failed read "missing revert data", also one that got no answer, and keeps the real cause aside. */
+function describeError(error: unknown): string {
+  const isUnanswered = isError(error, "CALL_EXCEPTION") && error.data === null;
+  const cause = isUnanswered
+    ? (error.info?.["error"] as { readonly message?: string } | undefined)
+    : undefined;
+
+  return cause?.message ?? messageOf(error);
+}
+
 /** A drill that cannot end has shown nothing, so it fails. */
 async function runDrill(system: System, name: DrillName): Promise<Findings> {
   const start = performance.now();
   const findings = await isolate(system, () => DRILLS[name](system)).catch((error: unknown) => ({
     summary: "The drill could not be finished.",
-    failures: [messageOf(error).replaceAll(process.cwd(), FOLDER)],
+    failures: [describeError(error).replaceAll(process.cwd(), FOLDER)],
   }));
 
   const seconds = Math.round((performance.now() - start) / 1_000);
