@@ -215,7 +215,11 @@ describe("A deployment and nodes of 0.6.0, upgraded as the changelog says", func
 
     await passHours(today, "--hours", "3", "WBTC=-15");
     expect(await steward.queryFilter(steward.filters.Tightened())).not.to.deep.equal([]);
-    expect(await ledger.queryFilter(ledger.filters.Witnessed())).not.to.deep.equal([]);
+    // Nodes take turns of 12 seconds for this, so the three hours may be over first.
+    await mineUntil(
+      "a witness",
+      async () => (await ledger.queryFilter(ledger.filters.Witnessed())).length > 0,
+    );
 
     const { marketId } = replacing.readRecord().markets["WBTC"]!;
     const order = ["--market", marketId, "--rung", "freeze", "--reason", "A drill.", "--yes"];
