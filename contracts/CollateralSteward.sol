@@ -52,6 +52,7 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
     bytes32 public constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
     /// @notice Drops queued loosenings, or keeps a tight value for good (`adopt`), and nothing else.
     bytes32 public constant CANCELLER_ROLE = keccak256("CANCELLER_ROLE");
+    /// @notice Returns the most markets that one call accepts. A longer list reverts with `BatchTooLong`.
     uint256 public constant MAX_BATCH = 64;
     /// @notice Most gas for one market: a change on Compound v3 builds the market's whole implementation, up to 6.4M, and 7M
     /// on its next version; one on Aave takes a twentieth of it.
@@ -59,6 +60,7 @@ contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuard
     /// @notice Most gas for one step of a ramp, whose adapter may have to speak to every reserve of a pool.
     uint256 public constant RAMP_GAS = 7_000_000;
 
+    /// @notice Returns the oracle whose scores the steward follows.
     IRiskOracle public immutable oracle;
 
     mapping(MarketId marketId => StewardState.Book) internal _books;

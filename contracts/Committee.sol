@@ -37,7 +37,9 @@ contract Committee is ICommittee, Governed {
     /// @notice Held by the ledger of the members' skill: moves weights, within the rules.
     bytes32 public constant WEIGHER_ROLE = keccak256("WEIGHER_ROLE");
 
+    /// @notice Returns the registry in which each member's model must be active.
     IModelRegistry public immutable registry;
+    /// @notice Returns the contract that holds the members' bonds, or zero if the committee requires none.
     IMemberBonds public immutable bonds;
 
     RosterState.State private _state;

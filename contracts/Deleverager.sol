@@ -70,15 +70,21 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
     bytes32 public constant CONFIGURATOR_ROLE = keccak256("CONFIGURATOR_ROLE");
     /// @notice Stops repaying on the loans with an asset at once, and nothing else.
     bytes32 public constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
+    /// @notice Returns the most assets that a borrower's terms may list as collaterals, and the most as debts.
     uint256 public constant MAX_ASSETS = 8;
+    /// @notice Returns the highest trigger that a borrower may set, as a health factor in bps.
     uint256 public constant MAX_TRIGGER = 200_00;
+    /// @notice Returns the highest `maxFee` that a borrower may set, in bps of the amount repaid.
     uint256 public constant MAX_FEE = 10_00;
     uint256 private constant VARIABLE_RATE = 2;
     /// @dev Aave's rounding would swallow a repayment of fewer base units, of the token or of the pool's base currency.
     uint256 private constant LEAST_UNITS = 100;
 
+    /// @notice Returns the Aave addresses provider, which names the pool and its price oracle.
     IAavePoolAddressesProvider public immutable provider;
+    /// @notice Returns the Aave pool whose loans this contract repays.
     IAaveLoans public immutable pool;
+    /// @notice Returns the risk oracle whose scores move the borrowers' triggers.
     IRiskOracle public immutable oracle;
 
     EnumerableSet.AddressSet private _borrowers;

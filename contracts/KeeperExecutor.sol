@@ -13,6 +13,8 @@ import {ONE_BPS} from "./types/Bps.sol";
 
 /// @notice How a supplier takes an asset out of an Aave v3 pool.
 interface IAaveWithdrawals {
+    /// @notice Burns the caller's aTokens and sends `amount` of the asset to `to`; the largest uint256 withdraws the
+    /// whole balance. Returns the amount withdrawn, in the asset's base units.
     function withdraw(address asset, uint256 amount, address to) external returns (uint256);
 }
 
@@ -41,8 +43,11 @@ contract KeeperExecutor is IKeeperExecutor {
     uint256 private constant HOP_BYTES = 23;
     uint256 private constant Q96 = 1 << 96;
 
+    /// @notice Returns the keeper that created this contract. Only it may give orders, and it receives the gains.
     address public immutable owner;
+    /// @notice Returns the deleverager through which loans are repaid.
     IDeleverager public immutable deleverager;
+    /// @notice Returns the Aave pool that provides the flash loans and from which collateral is withdrawn.
     IAaveLoans public immutable pool;
     /// @notice Zero for a keeper that only repays with its own capital.
     ISwapRouter02 public immutable router;

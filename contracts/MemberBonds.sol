@@ -38,15 +38,20 @@ contract MemberBonds is IMemberBonds, Governed, ReentrancyGuardTransient {
 
     /// @notice Held by courts: takes bonds.
     bytes32 public constant SLASHER_ROLE = keccak256("SLASHER_ROLE");
+    /// @notice Returns the largest share of a slashed bond that a deployment may give to the reporter, in bps.
     uint256 public constant MAX_REPORTER_SHARE = 50_00;
+    /// @notice Returns the shortest notice that a deployment may set for raising the minimum bond, in seconds.
     uint256 public constant MIN_RAISE_NOTICE = 7 days;
+    /// @notice Returns the longest `exitDelay` or `raiseNotice` that a deployment may set, in seconds.
     uint256 public constant MAX_DELAY = 365 days;
 
+    /// @notice Returns the token in which bonds are staked.
     IERC20 public immutable token;
     /// @notice Whom the DAO named to receive what slashings leave.
     address public immutable treasury;
     /// @notice Part of a slashed bond that its reporter gets.
     Bps public immutable reporterShare;
+    /// @notice Returns how many seconds an owner must wait between `requestExit` and `withdraw`.
     Duration public immutable exitDelay;
 
     Duration private immutable _raiseNotice;

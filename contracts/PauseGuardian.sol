@@ -60,10 +60,12 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     bytes32 public constant CONFIGURATOR_ROLE = keccak256("CONFIGURATOR_ROLE");
     /// @notice Stops the guardian on a market, or voids what members have signed, at once, and nothing else.
     bytes32 public constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
+    /// @notice Returns the most markets that `trigger` accepts. A longer list reverts with `BatchTooLong`.
     uint256 public constant MAX_BATCH = 16;
     /// @notice Most gas for one raise. An Aave freeze walks 255 eModes: 0.9M gas with none, 6M by Aave's own worst case.
     uint256 public constant RAISE_GAS = 7_000_000;
 
+    /// @notice Returns the oracle whose scores the guardian follows.
     IRiskOracle public immutable oracle;
     /// @notice The oracle's: whose signatures an emergency raise needs.
     IRoster public immutable committee;

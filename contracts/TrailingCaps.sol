@@ -51,10 +51,12 @@ contract TrailingCaps is ITrailingCaps, IAdaptiveRoom, AccessControl, Reentrancy
     bytes32 public constant CONFIGURATOR_ROLE = keccak256("CONFIGURATOR_ROLE");
     /// @notice Stops the trailing of an asset's caps at once, and nothing else.
     bytes32 public constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
+    /// @notice Returns the most markets that `update` accepts. A longer list reverts with `BatchTooLong`.
     uint256 public constant MAX_BATCH = 64;
     /// @notice Most gas for one asset; both caps on Aave take less than half of it.
     uint256 public constant MARKET_GAS = 1_000_000;
 
+    /// @notice Returns the oracle whose scores shrink the room between an asset's usage and its caps.
     IRiskOracle public immutable oracle;
     /// @notice The steward of the same market; zero where there is none.
     ICollateralSteward public immutable steward;

@@ -28,7 +28,9 @@ contract AaveV3CapAdapter is ICapAdapter {
     uint256 private constant RAY = 1e27;
     uint8 private constant BOTH = uint8((1 << uint8(Parameter.SupplyCap)) | (1 << uint8(Parameter.BorrowCap)));
 
+    /// @notice Returns the addresses provider of the Aave pool that this adapter acts on.
     IAavePoolAddressesProvider public immutable provider;
+    /// @notice Returns the `TrailingCaps` contract, which alone may write caps through this adapter.
     address public immutable caps;
 
     constructor(IAavePoolAddressesProvider newProvider, address newCaps) {

@@ -33,7 +33,9 @@ contract AaveV3CollateralAdapter is ICollateralAdapter, IEModeAdapter {
     uint8 private constant THRESHOLD = uint8(1 << uint8(Parameter.LiquidationThreshold));
     uint8 private constant ALL = uint8((2 << uint8(type(Parameter).max)) - 1);
 
+    /// @notice Returns the addresses provider of the Aave pool that this adapter acts on.
     IAavePoolAddressesProvider public immutable provider;
+    /// @notice Returns the steward, which alone may call `write`.
     address public immutable steward;
 
     modifier onlySteward() {

@@ -30,7 +30,9 @@ contract AaveV3PauseAdapter is IPauseAdapter {
     /// @dev Bits 1 to 4: the whole ladder.
     uint8 private constant EVERY_RUNG = 0x1E;
 
+    /// @notice Returns the addresses provider of the Aave pool that this adapter acts on.
     IAavePoolAddressesProvider public immutable provider;
+    /// @notice Returns the guardian, which alone may call `raise`.
     address public immutable guardian;
 
     constructor(IAavePoolAddressesProvider newProvider, address newGuardian) {

@@ -16,10 +16,13 @@ import {IMarketAdminPermissionChecker} from "../interfaces/comet/IMarketAdminPer
 contract CometMarketAdmins {
     error OnlyOwner(address caller, address owner);
 
+    /// @notice Emitted when the owner of Compound's permission contract admits `caller` as a market admin, or withdraws
+    /// that admission.
     event AdmissionSet(address indexed caller, bool admitted);
 
     /// @notice Compound's own permission contract.
     IMarketAdminPermissionChecker public immutable checker;
+    /// @notice Returns whether the caller is admitted here as a market admin, even while Compound has paused that role.
     mapping(address caller => bool) public isAdmitted;
 
     constructor(IMarketAdminPermissionChecker newChecker) {

@@ -38,11 +38,15 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
     /// @notice Before a common upgrade somebody else has staged something, or after it something is still not in force.
     error NotInForce(address comet);
 
+    /// @notice Returns the Compound v3 market that this adapter acts on.
     IComet public immutable comet;
+    /// @notice Returns Compound's Configurator, in which the adapter stages new parameters.
     ICometConfigurator public immutable configurator;
+    /// @notice Returns Compound's proxy admin, through which the adapter upgrades the market to the staged parameters.
     ICometProxyAdmin public immutable proxyAdmin;
     /// @notice What built this market's implementations when the adapter was deployed.
     address public immutable factory;
+    /// @notice Returns the steward, which alone may call `write`.
     address public immutable steward;
 
     /// @dev The steward goes through several collaterals: what it stages counts as what stands, until the common upgrade.

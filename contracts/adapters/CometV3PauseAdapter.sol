@@ -28,6 +28,7 @@ contract CometV3PauseAdapter is GuardedPause {
     /// @dev On every version.
     uint8 private constant SUPPORTED = uint8((1 << uint8(Rung.Freeze)) | (1 << uint8(Rung.Pause)));
 
+    /// @notice Returns the Compound v3 market that this adapter acts on.
     IComet public immutable comet;
 
     constructor(IComet newComet, address newGuardian) GuardedPause(newGuardian) {

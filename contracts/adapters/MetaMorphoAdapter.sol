@@ -11,7 +11,9 @@ contract MetaMorphoAdapter is MetaMorphoVaultAdapter {
     /// @notice The policy names another vault or collateral than the adapter's.
     error AnotherMarket(address target, address asset, address vault, address collateral);
 
+    /// @notice Returns the Morpho Blue id of the one market that this adapter acts on.
     bytes32 public immutable marketId;
+    /// @notice Returns the collateral token of the adapter's Morpho Blue market.
     address public immutable collateral;
 
     constructor(

@@ -64,7 +64,9 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
     /// @dev Morpho Blue counts so many shares, and one unit of assets, that nobody has (its SharesMathLib).
     uint256 private constant VIRTUAL_SHARES = 1e6;
 
+    /// @notice Returns the vault whose caps this adapter changes.
     IMetaMorpho public immutable vault;
+    /// @notice Returns the steward, which alone may call `write`.
     address public immutable steward;
     /// @dev Written when the adapter is deployed, and never again.
     mapping(address collateral => bytes32) private _marketIds;

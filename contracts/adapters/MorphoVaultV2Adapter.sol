@@ -41,7 +41,9 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
     /// @notice The call raises no cap that was lowered here after the call was submitted.
     error NotRevocable(bytes data);
 
+    /// @notice Returns the vault whose caps this adapter changes.
     IMorphoVaultV2 public immutable vault;
+    /// @notice Returns the steward, which alone may call `write`.
     address public immutable steward;
     /// @notice When a cap was last lowered here, by its id in the vault; 0 for never.
     mapping(bytes32 id => uint256) public loweredAt;

@@ -34,6 +34,7 @@ contract SafePauseAdapter is GuardedPause {
 
     uint8 private constant CALL = 0;
 
+    /// @notice Returns the Safe that sends the pause call. It must have enabled this adapter as a module.
     ISafeModules public immutable safe;
 
     /// @dev Written in the constructor only.

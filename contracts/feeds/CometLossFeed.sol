@@ -27,6 +27,8 @@ contract CometLossFeed is LossFeed {
         uint256 worth;
     }
 
+    /// @notice Emitted when the market's governor declares a withdrawal of reserves, so that the next recording does
+    /// not count it as a loss. `amount` is in base units of the market's base token.
     event WithdrawalNoted(uint256 amount);
 
     error OnlyGovernor(address caller, address governor);

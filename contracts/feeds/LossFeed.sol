@@ -33,14 +33,18 @@ abstract contract LossFeed is AggregatorV3Interface {
 
     /// @notice Shortest time between two rounds without a loss.
     uint256 public constant MIN_GAP = 10 minutes;
+    /// @notice Returns the number of decimals in an answer. The feed starts at 1e18, which stands for 1.
     uint8 public constant override decimals = 18;
+    /// @notice Returns the version number of the feed's implementation.
     uint256 public constant override version = 1;
+    /// @notice Returns a short text that says what the feed measures.
     string public constant override description = "Breakwater: share of a lending pool's debt that was not written off";
 
     uint256 private constant ONE = 1e18;
     /// @dev Thirty halvings, with digits to spare for a basis point.
     uint256 private constant RESTART_BELOW = 1e9;
 
+    /// @notice Returns the lending pool or vault whose losses this feed records.
     address public immutable pool;
 
     mapping(uint80 roundId => Round) private _rounds;

@@ -43,9 +43,13 @@ contract RiskParameterFeed is IRiskParameterFeed, Governed {
     error NoUpdate(string updateType, address market);
     error EventChanged(MarketId marketId, bytes32 eventHash, bytes32 expected);
 
+    /// @notice Emitted when a market is bound to an update type and an address, under which consumers can now read its
+    /// recorded scores. Only scores of the event with the hash `eventHash` are served.
     event Bound(MarketId indexed marketId, string updateType, address market, bytes32 eventHash);
+    /// @notice Emitted when a market's binding is removed. Reading its updates reverts until it is bound again.
     event Unbound(MarketId indexed marketId);
 
+    /// @notice Returns the score history whose recordings this feed serves as updates.
     IScoreHistory public immutable history;
 
     EnumerableSet.StringSet private _updateTypes;

@@ -27,12 +27,16 @@ contract ScoreFeed is AggregatorV3Interface {
     error EventChanged(MarketId marketId, bytes32 eventHash, bytes32 expected);
     error ForeignHistory(IRiskOracle oracle, IRiskOracle expected);
 
+    /// @notice Returns the number of decimals in an answer, which is a probability in bps.
     uint8 public constant override decimals = 4;
+    /// @notice Returns the version number of the feed's implementation.
     uint256 public constant override version = 1;
 
+    /// @notice Returns the oracle from which the feed reads the latest score.
     IRiskOracle public immutable oracle;
     /// @notice Where earlier rounds are; zero if nowhere.
     IScoreHistory public immutable history;
+    /// @notice Returns the id of the market whose score the feed reports.
     MarketId public immutable marketId;
     /// @notice Hash of the market and event that this feed answers for.
     bytes32 public immutable eventHash;

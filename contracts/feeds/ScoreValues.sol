@@ -20,6 +20,7 @@ import {MarketId} from "../types/MarketId.sol";
 ///
 /// Trusts: the oracle. Anyone may make a question known.
 contract ScoreValues is IERC2362 {
+    /// @notice Returns the status that `valueFor` gives for a fresh score.
     uint256 public constant OK = 200;
     /// @notice The score is stale, or its inputs were degraded or unfamiliar: a careful reader does not rely on it.
     uint256 public constant NOT_RELIABLE = 400;
@@ -28,8 +29,11 @@ contract ScoreValues is IERC2362 {
 
     error ZeroOracle();
 
+    /// @notice Emitted by each call of `know`. `valueFor(id)` now returns the market's score, for as long as the
+    /// market's event has the hash `eventHash`.
     event QuestionKnown(bytes32 indexed id, MarketId indexed marketId, bytes32 eventHash);
 
+    /// @notice Returns the oracle from which `valueFor` reads scores.
     IRiskOracle public immutable oracle;
 
     mapping(bytes32 id => MarketId) private _marketOf;

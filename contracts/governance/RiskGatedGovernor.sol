@@ -64,20 +64,26 @@ contract RiskGatedGovernor is
         GovernorRiskTerms(gate.oracle, gate.settings, gate.limits, gate.exemptTargets)
     {}
 
+    /// @notice Returns a proposal's state, taking into account the quorum of its risk class and its operation in the
+    /// timelock. Reverts for a proposal that does not exist.
     function state(uint256 proposalId) public view override(Governor, GovernorTimelockControl) returns (ProposalState) {
         return super.state(proposalId);
     }
 
+    /// @notice Returns true, because every proposal must be queued in the timelock before it can be executed.
     function proposalNeedsQueuing(
         uint256 proposalId
     ) public view override(Governor, GovernorTimelockControl) returns (bool) {
         return super.proposalNeedsQueuing(proposalId);
     }
 
+    /// @notice Returns the voting power that an account needs to make a proposal, in the token's base units.
     function proposalThreshold() public view override(Governor, GovernorSettings) returns (uint256) {
         return super.proposalThreshold();
     }
 
+    /// @notice Returns when a proposal's vote ends, including any extension for a late quorum. The unit is that of the
+    /// token's clock: a block number or unix seconds.
     function proposalDeadline(
         uint256 proposalId
     ) public view override(Governor, GovernorPreventLateQuorum) returns (uint256) {

@@ -214,10 +214,16 @@ interface ICollateralSteward {
     /// @notice After the write other categories are closed than were to be.
     error EModesViolated(uint256 validated, uint256 reported);
 
+    /// @notice Emitted when a market's policy is set, replaced, or taken over from a predecessor. The policy is enabled
+    /// unless `PolicyDisabled` follows.
     event PolicySet(MarketId indexed marketId, Policy policy);
+    /// @notice Emitted when a market's policy is disabled. Queued loosenings and an announced ramp are dropped, and the
+    /// steward changes none of the market's parameters until a new policy is set.
     event PolicyDisabled(MarketId indexed marketId);
     /// @notice The score moved the market into another band (0 is calm), whether or not anything follows at once.
     event BandChanged(MarketId indexed marketId, uint64 indexed round, uint8 band, uint8 slowBand);
+    /// @notice Emitted when the steward lowers a parameter in the protocol, on the score of `round`. `from` and `to`
+    /// are in bps for a ratio, and in the asset's base units for a cap.
     event Tightened(
         MarketId indexed marketId,
         uint64 indexed round,
@@ -229,6 +235,9 @@ interface ICollateralSteward {
     );
     /// @notice Somebody else wrote `value` where the steward had left `seen`. It is the parameter's calm value from now on.
     event OutsideValueAdopted(MarketId indexed marketId, Parameter indexed parameter, uint128 seen, uint128 value);
+    /// @notice Emitted when a rise of a parameter is queued. Anyone may execute it between `executableAt` and
+    /// `expiresAt` (unix seconds), if the score still allows it. `to` is in bps for a ratio, and in the asset's base
+    /// units for a cap.
     event LooseningQueued(
         MarketId indexed marketId,
         uint64 indexed round,
@@ -237,7 +246,12 @@ interface ICollateralSteward {
         uint64 executableAt,
         uint64 expiresAt
     );
+    /// @notice Emitted when a queued loosening is dropped. After a tightening, an expiry or a new policy, `canceller`
+    /// is the steward itself. Otherwise it is the account whose call cancelled the loosening, disabled the policy, or
+    /// made the steward adopt an outside value.
     event LooseningCancelled(MarketId indexed marketId, Parameter indexed parameter, address indexed canceller);
+    /// @notice Emitted when a queued loosening is executed and raises a parameter in the protocol. `from` and `to` are
+    /// in bps for a ratio, and in the asset's base units for a cap.
     event Loosened(
         MarketId indexed marketId,
         uint64 indexed round,
@@ -258,7 +272,11 @@ interface ICollateralSteward {
     );
     /// @notice An announced ramp is over: done, no longer asked for by the score, or expired.
     event RampEnded(MarketId indexed marketId);
+    /// @notice Emitted when the steward closes eMode categories to new loans against the market's asset. Bit i of
+    /// `categories` stands for category i.
     event EModesClosed(MarketId indexed marketId, uint64 indexed round, uint256 categories);
+    /// @notice Emitted when the reopening of eMode categories is queued. Anyone may execute it between `executableAt`
+    /// and `expiresAt` (unix seconds), if the score still allows it. Bit i of `categories` stands for category i.
     event EModesOpeningQueued(
         MarketId indexed marketId,
         uint64 indexed round,
@@ -266,7 +284,11 @@ interface ICollateralSteward {
         uint64 executableAt,
         uint64 expiresAt
     );
+    /// @notice Emitted when a queued reopening of eMode categories is dropped. After a rise of the score, an expiry or
+    /// a new policy, `canceller` is the steward itself. Otherwise it is the caller of `cancelLoosening` or `disable`.
     event EModesOpeningCancelled(MarketId indexed marketId, address indexed canceller);
+    /// @notice Emitted when the steward reopens eMode categories that it had closed, which allows new loans against the
+    /// asset in them again. Bit i of `categories` stands for category i.
     event EModesOpened(MarketId indexed marketId, uint64 indexed round, uint256 categories);
     /// @notice Somebody opened them, the market is held, or a policy no longer follows them: they are not the steward's to open.
     event EModesForgotten(MarketId indexed marketId, uint256 categories);
@@ -319,6 +341,7 @@ interface ICollateralSteward {
         MarketId marketId
     ) external view returns (Outlook[4] memory outlooks, uint256 closing, uint256 opening);
 
+    /// @notice Returns a market's policy, even if it is disabled. All fields are zero for a market without one.
     function policyOf(MarketId marketId) external view returns (Policy memory);
 
     /// @notice What a market's bounds are measured from.

@@ -53,7 +53,11 @@ interface ICommittee is IRoster {
         uint8 minModels,
         uint8 minOperators
     );
+    /// @notice Emitted when a member is suspended, and again for each new configuration that includes its still
+    /// suspended key. Reports that name the member are refused, and the others must sign under the new `digest`.
     event MemberSuspended(uint32 indexed version, uint8 indexed member, bytes32 digest);
+    /// @notice Emitted when a member's suspension ends, so that its observations count again. All members must sign
+    /// under the new `digest`.
     event MemberReinstated(uint32 indexed version, uint8 indexed member, bytes32 digest);
     /// @notice The same members, by index, with other weights.
     event WeightsAdopted(uint32 indexed version, bytes32 digest, uint16[] weights);
@@ -116,8 +120,10 @@ interface ICommittee is IRoster {
     /// @notice q = 2f + 1; zero before the first configuration, when nothing can be accepted.
     function quorum() external view returns (uint8);
 
+    /// @notice Returns how many distinct models a report needs among its signers.
     function minModels() external view returns (uint8);
 
+    /// @notice Returns how many distinct operators a report needs among its signers.
     function minOperators() external view returns (uint8);
 
     /// @notice n, suspended members included.

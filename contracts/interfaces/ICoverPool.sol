@@ -126,8 +126,15 @@ interface ICoverPool is IERC4626 {
     /// @notice The asset keeps a part of what is sent.
     error AssetTakesFee(uint256 received, uint256 sent);
 
+    /// @notice Emitted when a market's cover goes on sale or gets new terms. Cover that is already sold is not
+    /// affected.
     event MarketListed(MarketId indexed marketId, Terms terms, bytes32 eventHash);
+    /// @notice Emitted when the sale of a market's cover is stopped until it is listed again. Cover that is already
+    /// sold stays in force.
     event SalesStopped(MarketId indexed marketId, address indexed by);
+    /// @notice Emitted when cover is sold, priced on the score of `round`. `holder` can claim `amount` if the market's
+    /// event occurs between `startsAt` and `endsAt` (unix seconds). `amount` and `premium` are in the asset's base
+    /// units.
     event CoverBought(
         uint256 indexed coverId,
         MarketId indexed marketId,
@@ -138,11 +145,17 @@ interface ICoverPool is IERC4626 {
         uint40 endsAt,
         uint64 round
     );
+    /// @notice Emitted when `settle` has read `maxRounds` rounds of the feed without reaching an outcome. Call it again
+    /// to continue from the feed's round `cursor`.
     event SettlementPaused(uint256 indexed coverId, uint80 cursor);
     /// @notice `owed` to the holder: the amount on Yes, the premium on Void, nothing on No.
     event CoverSettledAs(uint256 indexed coverId, ISkillLedger.Outcome outcome, uint256 owed);
+    /// @notice Emitted when a holder is paid all payouts and refunds that the pool owed it, in the asset's base units.
     event Collected(address indexed holder, uint256 assets);
+    /// @notice Emitted when an owner requests or renews an exit. `shares` is the total now locked, and the window for
+    /// redeeming them opens at `maturesAt` (unix seconds).
     event ExitRequested(address indexed owner, uint256 shares, uint40 maturesAt);
+    /// @notice Emitted when an owner cancels its exit and gets all its locked shares back.
     event ExitCancelled(address indexed owner, uint256 shares);
 
     /// @notice Lists a market, or sets its terms anew; cover that was sold keeps its own. Only CONFIGURATOR_ROLE, which a
@@ -183,10 +196,15 @@ interface ICoverPool is IERC4626 {
     /// @notice What cover would cost now, the feed's price left aside. Reverts where none would be sold.
     function quote(MarketId marketId, uint128 amount, Duration duration) external view returns (uint256 premium);
 
+    /// @notice Returns a market's terms, whether its cover is on sale, and how much cover is active, in the asset's
+    /// base units. All fields are zero for a market that was never listed.
     function listingOf(MarketId marketId) external view returns (Listing memory);
 
+    /// @notice Returns a cover as it was sold, with its outcome so far. Ids count from 0, and an unknown id reverts.
     function coverOf(uint256 coverId) external view returns (Cover memory);
 
+    /// @notice Returns the shares that an owner has locked for an exit, and when the window for redeeming them opens,
+    /// in unix seconds. The shares are zero if no exit is pending.
     function exitOf(address owner) external view returns (Exit memory);
 
     /// @notice Until when a cover can be settled.
@@ -200,6 +218,7 @@ interface ICoverPool is IERC4626 {
 
     /// @notice Owed to holders, all and each.
     function totalOwed() external view returns (uint256);
+    /// @notice Returns what `collect` would pay the holder now, in the asset's base units.
     function owedTo(address holder) external view returns (uint256);
 
     /// @notice Premiums that are not yet earned.

@@ -108,8 +108,13 @@ interface IDeleverager {
     /// @notice The flash loan is not one that this contract took from its pool.
     error ForeignFlashLoan(address caller, address initiator);
 
+    /// @notice Emitted when a borrower sets or replaces its terms. Keepers may act on them at once.
     event Protected(address indexed borrower, Terms terms);
+    /// @notice Emitted when a borrower revokes its terms, so that keepers can no longer repay its loan through this
+    /// contract.
     event Revoked(address indexed borrower);
+    /// @notice Emitted when a keeper repays debt of a borrower and receives collateral for it. `repaid` is in base
+    /// units of the debt asset. `taken` is in base units of the collateral's aToken, and includes the fee.
     /// @param healthBefore In wad, as is `healthAfter`.
     event Deleveraged(
         address indexed borrower,
@@ -122,7 +127,11 @@ interface IDeleverager {
         uint256 healthBefore,
         uint256 healthAfter
     );
+    /// @notice Emitted when an asset's policy is set, replaced, or taken over from a predecessor. The asset is enabled
+    /// unless `AssetDisabled` follows.
     event PolicySet(address indexed asset, Policy policy);
+    /// @notice Emitted when an asset is disabled. Until a new policy is set, keepers cannot repay loans that hold or
+    /// owe more than dust of it.
     event AssetDisabled(address indexed asset);
 
     /// @notice Sets the caller's terms in place of any earlier ones. They hold at once: a loan below the trigger can be
@@ -164,6 +173,7 @@ interface IDeleverager {
     /// @notice All zero for a borrower without terms. Expired terms are returned as they were set.
     function termsOf(address borrower) external view returns (Terms memory);
 
+    /// @notice Returns how many borrowers have terms, including expired ones. Use it to page through `borrowers`.
     function borrowerCount() external view returns (uint256);
 
     /// @notice Who has terms, expired ones too, from index `start` up to `end` or the last. A revocation changes the order:
@@ -173,6 +183,8 @@ interface IDeleverager {
     /// @notice All zero for an asset without a policy, whose trigger is the lower one.
     function policyOf(address asset) external view returns (Policy memory);
 
+    /// @notice Returns whether the asset is disabled in this contract. A freeze or a pause in the pool does not show
+    /// here.
     function isDisabled(address asset) external view returns (bool);
 }
 

@@ -101,10 +101,16 @@ interface IGovernorRiskGate {
     /// seconds, or its proposals stay Strict.
     error ScoreOfAnotherClock(uint256 proposalId, uint256 observed, uint48 timepoint);
 
+    /// @notice Emitted when the risk settings are set, also at deployment. Votes that have already begun keep their
+    /// earlier settings.
     event RiskSettingsSet(RiskSettings settings);
+    /// @notice Emitted when the oracle that `fixRisk` reads is set, also at deployment. Classes that are already fixed
+    /// do not change.
     event RiskOracleSet(IProposalOracle oracle);
     /// @notice Every function of the contract's that can be exempt is, or none is any more.
     event ExemptTargetSet(address indexed target, bool exempt);
+    /// @notice Emitted when one function of `target` becomes exempt, or stops being exempt. A new proposal that makes
+    /// only exempt calls has the class Low, whatever its score.
     event ExemptCallSet(address indexed target, bytes4 indexed selector, bool exempt);
     /// @notice A proposal is Low for good, since all its calls are exempt. Every other one is Strict from its proposal on,
     /// until `RiskFixed`.
@@ -148,6 +154,8 @@ interface IGovernorRiskGate {
     /// @notice Whose score fixes a class now.
     function riskOracle() external view returns (IProposalOracle);
 
+    /// @notice Returns the limits on how far a risk class can raise the quorum (in bps) and extend the delay (in
+    /// seconds). They are fixed at deployment.
     function riskLimits() external view returns (RiskLimits memory);
 
     /// @notice Whether a call of this function of this contract is exempt.

@@ -26,9 +26,15 @@ interface IIncentiveGate {
     error ZeroDao();
     error OnlyDao(address caller, address dao);
 
+    /// @notice Emitted when the DAO sets the emission, in base units of the reward token per second. During a
+    /// suspension, it is the rate at which rewards will resume.
     event EmissionSet(uint256 emission);
+    /// @notice Emitted when a score at or above the policy's `enter` suspends the emission. Rewards that are already
+    /// earned can still be claimed.
     /// @param emission What was emitted until now, per second, and is again after a resumption.
     event EmissionSuspended(uint64 indexed round, Bps score, uint256 emission);
+    /// @notice Emitted when `dwell` calm rounds in a row end a suspension. `emission` is the rate that now applies, in
+    /// base units of the reward token per second.
     event EmissionResumed(uint64 indexed round, Bps score, uint256 emission);
     /// @notice A round after a suspension was counted.
     /// @param calmRounds Calm ones in a row, this one included; 0 for one that is not calm.
@@ -47,6 +53,8 @@ interface IIncentiveGate {
     /// suspended.
     function emission() external view returns (uint256);
 
+    /// @notice Returns whether the emission is suspended. A new score has no effect on this until the gate is called to
+    /// follow it.
     function suspended() external view returns (bool);
 
     /// @notice Calm rounds in a row since the suspension.
@@ -55,8 +63,10 @@ interface IIncentiveGate {
     /// @notice What the latest score says. Never reverts.
     function word() external view returns (Word);
 
+    /// @notice Returns the oracle from which the gate reads the score.
     function oracle() external view returns (IRiskOracle);
 
+    /// @notice Returns the id of the market whose score the gate follows.
     function marketId() external view returns (MarketId);
 
     /// @notice Who sets emissions; for good.

@@ -66,7 +66,10 @@ interface IKeeperExecutor {
     error NotAllowed(address caller);
     error TooLittleGain(int256 gain, int256 minGain);
 
+    /// @notice Emitted when an order succeeds. `gain` is what the owner gained, in base units of the debt asset and
+    /// before gas. It does not count collateral that the owner keeps, so it can be negative.
     event LoanRepaid(address indexed borrower, address indexed debt, int256 gain);
+    /// @notice Emitted when an order reverts. Its changes are undone, and the batch continues with the next order.
     /// @param selector Of the error that the order reverted with.
     event OrderFailed(address indexed borrower, bytes4 selector);
 

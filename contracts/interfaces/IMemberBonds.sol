@@ -52,13 +52,20 @@ interface IMemberBonds {
 
     /// @notice `amount` came from `payer`; only `owner` can take it out again.
     event BondDeposited(address indexed signer, address indexed owner, address payer, uint256 amount);
+    /// @notice Emitted when an owner requests the exit of its whole stake, which stops counting towards the signer's
+    /// bond at once. The stake can be withdrawn from `exitAt` (unix seconds), and can be slashed until it is withdrawn.
     event ExitRequested(address indexed signer, address indexed owner, uint256 amount, uint64 exitAt);
+    /// @notice Emitted when an owner cancels its exit, so that its stake counts towards the signer's bond again.
     event ExitCancelled(address indexed signer, address indexed owner, uint256 amount);
+    /// @notice Emitted when an owner withdraws its whole stake after the exit delay. `amount` is in the token's base
+    /// units.
     event BondWithdrawn(address indexed signer, address indexed owner, uint256 amount);
     /// @notice Every stake for the signer is gone: `toReporter` is owed to the reporter, the rest to the treasury.
     event BondSlashed(address indexed signer, address indexed reporter, uint256 amount, uint256 toReporter);
     /// @notice From `effectiveAt` on a signer needs `minimumBond`.
     event MinimumBondChanged(uint128 minimumBond, uint64 effectiveAt);
+    /// @notice Emitted when `collect` pays a reporter or the treasury its share of slashed bonds, in the token's base
+    /// units.
     event OwedPaid(address indexed account, uint256 amount);
 
     /// @notice Adds `amount`, taken from the caller, to `owner`'s stake for `signer`. Anyone may pay, for any signer
@@ -108,6 +115,8 @@ interface IMemberBonds {
     /// @notice What slashings owe to `account` and `collect` pays.
     function owedTo(address account) external view returns (uint256);
 
+    /// @notice Returns the stake that a signer needs now to be bonded, in the token's base units. `nextMinimumBond`
+    /// shows a pending raise.
     function minimumBond() external view returns (uint128);
 
     /// @notice What a signer will need, and from when; the present minimum where no raise waits.

@@ -30,9 +30,13 @@ interface IMirrorCommittee is IRoster {
 
     /// @notice The home configuration that counts here from now on. `version` is the home's.
     event HomeConfigured(uint32 indexed version, bytes32 homeDigest, HomeConfiguration home);
+    /// @notice Emitted when a member is suspended on this chain, and again for each new configuration that includes its
+    /// still suspended key. Reports that name the member are refused here; the home committee is not affected.
     event MemberSuspended(uint32 indexed version, uint8 indexed member);
     /// @notice Why a member was suspended: it signed both, for one round.
     event EquivocationProven(uint8 indexed member, uint64 indexed round, bytes32 firstDigest, bytes32 secondDigest);
+    /// @notice Emitted when a member's suspension on this chain ends. A suspension copied from the home chain still
+    /// applies.
     event MemberReinstated(uint32 indexed version, uint8 indexed member);
 
     /// @notice Follows the home committee: members, weights, f, minimums and suspensions must be, to the last bit, what
@@ -66,8 +70,10 @@ interface IMirrorCommittee is IRoster {
     /// @notice As `ICommittee.onlyWeightsMovedSince`, of the home's configurations that stood here.
     function onlyWeightsMovedSince(bytes32 digest) external view returns (bool);
 
+    /// @notice Returns the id of the home chain, whose committee this contract mirrors.
     function homeChainId() external view returns (uint256);
 
+    /// @notice Returns the address of the committee on the home chain.
     function homeCommittee() external view returns (address);
 
     /// @notice The oracle that its members sign for.

@@ -34,10 +34,19 @@ interface IModelRegistry {
     error ShadowTooShort(bytes32 modelHash, uint256 timestamp, uint256 earliest);
     error ShadowTimeTooLong(uint256 shadowTime, uint256 maximum);
 
+    /// @notice Emitted when somebody proposes a model with a feature schema and a model card. The DAO can then take
+    /// that proposal into shadow with `startShadow`.
     event ModelProposed(bytes32 indexed modelHash, bytes32 schemaHash, string cardUri, address indexed proposer);
+    /// @notice Emitted when a proposed model enters the shadow stage, in which its forecasts can be evaluated but count
+    /// in no report. It can be activated after `shadowTime`.
     event ModelShadowed(bytes32 indexed modelHash, bytes32 schemaHash, string cardUri);
+    /// @notice Emitted when a shadow model becomes active, so that a committee's members can be configured to run it.
     event ModelActivated(bytes32 indexed modelHash);
+    /// @notice Emitted when a model is retired permanently. Reports that include an observation made with it are
+    /// refused.
     event ModelRetired(bytes32 indexed modelHash);
+    /// @notice Emitted when the minimum time in shadow is set, in seconds. It also applies to models that are already
+    /// in shadow.
     event ShadowTimeSet(Duration shadowTime);
 
     /// @notice Puts a model up for discussion. Anyone may, at its own cost; nothing counts by it. The same file may be
@@ -67,6 +76,8 @@ interface IModelRegistry {
     /// @notice Whether the model is in shadow: scored, never counted.
     function isShadow(bytes32 modelHash) external view returns (bool);
 
+    /// @notice Returns a model's stage, when it entered shadow (unix seconds), its schema hash and its card's URI. The
+    /// stage is Unknown for a hash that was never proposed.
     function modelAt(bytes32 modelHash) external view returns (Model memory);
 
     /// @notice When exactly this was proposed, unix seconds; zero if it never was.

@@ -139,12 +139,18 @@ interface IPauseGuardian {
     /// @notice `recovered` is zero where the signature itself is malformed (high s, or recovers nobody).
     error InvalidSignature(uint8 member, address recovered, address signer);
 
+    /// @notice Emitted when a market's policy is set, replaced, or taken over from a predecessor. The policy is enabled
+    /// unless `PolicyDisabled` follows.
     event PolicySet(MarketId indexed marketId, Policy policy);
+    /// @notice Emitted when a market's policy is disabled. The guardian raises no rung there until a new policy is set,
+    /// and restrictions that are already in force stay.
     event PolicyDisabled(MarketId indexed marketId);
     /// @notice A new round: rounds in a row towards each rung, BorrowOff first, and which rungs are spent.
     event RoundCounted(MarketId indexed marketId, uint64 indexed round, uint8[4] counts, bool[4] spent);
     /// @notice `rung` and every lower one have had their effect, or stood already.
     event RungSpent(MarketId indexed marketId, Rung rung);
+    /// @notice Emitted when the guardian restricts a market on the score of `round`. `from` and `to` are the rungs that
+    /// the protocol reports before and after. An emergency order emits `EmergencyRaised` instead.
     event RungRaised(
         MarketId indexed marketId,
         uint64 indexed round,
@@ -203,6 +209,7 @@ interface IPauseGuardian {
     /// @notice Until when the guardian may act on a market, if no further round is counted; 0 without a policy.
     function authorityUntil(MarketId marketId) external view returns (uint256);
 
+    /// @notice Returns a market's policy, even if it is disabled. All fields are zero for a market without one.
     function policyOf(MarketId marketId) external view returns (Policy memory);
 
     /// @notice What a market's next trigger builds on.

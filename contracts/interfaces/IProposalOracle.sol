@@ -26,6 +26,8 @@ interface IProposalOracle {
     error GovernorRegisteredAlready(address governor);
     error GovernorNotRegistered(address governor);
 
+    /// @notice Emitted when a governor is registered, so that reports about its proposals are accepted. Their scores
+    /// forecast a fall of `referenceFeed` by at least `threshold` bps within `horizon` seconds of execution.
     /// @param version Counts the governor's registrations; what was signed under an earlier one is void.
     event GovernorRegistered(
         address indexed governor,
@@ -83,11 +85,13 @@ interface IProposalOracle {
     /// @notice A governor's registrations so far, and whether it is scored now; zero if it never was.
     function registrationOf(address governor) external view returns (uint32 version, bool registered);
 
+    /// @notice Returns the EIP-712 domain separator under which members sign observations of proposals.
     function domainSeparator() external view returns (bytes32);
 
     /// @notice The EIP-712 digest that a member signs.
     function observationDigest(IRiskOracle.Observation calldata observation) external view returns (bytes32);
 
+    /// @notice Returns the length of a round in seconds. An observation's round is `observedAt / roundLength`.
     function roundLength() external view returns (Duration);
 
     /// @notice Age past which a report is refused and a score is stale.

@@ -140,6 +140,9 @@ interface IRiskOracle {
     /// @notice The market set, in the order of the signed vectors. Listed anew with its event unchanged, a market
     /// keeps its score; delisted or with another event, its score is Unknown from here on.
     event MarketsConfigured(bytes32 indexed marketsDigest, Market[] markets);
+    /// @notice Emitted once for each accepted report, after its scores are stored. `observedAt` (unix seconds),
+    /// `blockNumber` and `blockHash` are those of the snapshot block. Bit i of `memberBitmap` is set if the report
+    /// includes member i's observation.
     event ReportAccepted(
         uint64 indexed round,
         uint64 observedAt,
@@ -206,6 +209,7 @@ interface IRiskOracle {
     /// @notice The EIP-712 domain under which members sign.
     function domainSeparator() external view returns (bytes32);
 
+    /// @notice Returns the length of a round in seconds. An observation's round is `observedAt / roundLength`.
     function roundLength() external view returns (Duration);
 
     /// @notice Age past which a report is refused and a score is stale.

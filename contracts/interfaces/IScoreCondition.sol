@@ -20,5 +20,6 @@ interface IScoreCondition {
     /// hold; whoever executes may try again.
     function requireScoreBelow(MarketId marketId, Bps bound, Duration maxAge) external view;
 
+    /// @notice Returns the oracle from which `requireScoreBelow` reads scores.
     function oracle() external view returns (IRiskOracle);
 }

@@ -61,6 +61,8 @@ interface IScoreFeeHook {
     /// call; every addition of liquidity does. Notes nothing while the oracle does not answer. Never reverts.
     function note() external;
 
+    /// @notice Returns the fee that a swap would pay now in a pool with the dynamic fee, in hundredths of a basis point
+    /// (3,000 is 0.3 %). It is `blindFee` without a usable score, and at least that with a degraded one.
     function fee() external view returns (uint24);
 
     /// @notice Why no liquidity can be added now; None where it can. Never reverts.
@@ -72,8 +74,10 @@ interface IScoreFeeHook {
     /// @notice Whether it was noted that the market's event is another than at deployment: swaps pay `blindFee`.
     function eventChanged() external view returns (bool);
 
+    /// @notice Returns the oracle from which the hook reads the score.
     function oracle() external view returns (IRiskOracle);
 
+    /// @notice Returns the id of the market whose score the hook follows.
     function marketId() external view returns (MarketId);
 
     /// @notice How the fee follows the score; for good.

@@ -60,8 +60,10 @@ interface IScoreGatedVault is IERC4626 {
     /// @notice The vault behind the gate.
     function vault() external view returns (IERC4626);
 
+    /// @notice Returns the oracle from which the gate reads the score.
     function oracle() external view returns (IRiskOracle);
 
+    /// @notice Returns the id of the market whose score the gate follows.
     function marketId() external view returns (MarketId);
 
     /// @notice When it closes and opens; for good.

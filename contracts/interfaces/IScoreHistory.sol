@@ -27,6 +27,8 @@ interface IScoreHistory {
     /// @notice It was recorded, and a later round has taken its place.
     error UpdateForgotten(uint256 id, MarketId marketId, uint64 round);
 
+    /// @notice Emitted when `record` copies a market's score from the oracle. `updateById(id)` returns it until a later
+    /// round overwrites it. `packed` has the layout described at `IRiskOracle.ScoreUpdated`.
     event ScoreRecorded(uint256 indexed id, MarketId indexed marketId, bytes32 eventHash, PackedScore packed);
 
     /// @notice Copies the oracle's present score of each market whose round is newer than what is recorded; passes
@@ -43,8 +45,10 @@ interface IScoreHistory {
     /// @notice A recording by its id; reverts with UpdateUnknown or UpdateForgotten.
     function updateById(uint256 id) external view returns (MarketId marketId, Entry memory);
 
+    /// @notice Returns how many scores have been recorded over all markets, which is also the latest recording's id.
     function updateCounter() external view returns (uint256);
 
+    /// @notice Returns the oracle whose scores are recorded.
     function oracle() external view returns (IRiskOracle);
 
     /// @notice How many consecutive rounds of a market are kept.

@@ -41,6 +41,8 @@ interface IShadowLedger {
     error Abstained(MarketId marketId, uint64 round);
     error CountedAlready(MarketId marketId, uint64 round);
 
+    /// @notice Emitted when a shadow model's forecast is compared with the outcome. The Brier losses of its `scoreBps`
+    /// and of the committee's `medianBps` are added to the signer's record for that model.
     event ShadowAccounted(
         bytes32 indexed modelHash,
         address indexed signer,

@@ -103,8 +103,14 @@ interface ISkillLedger {
     /// @notice New weights would void the observations of a round whose report is on the way.
     error RoundUnderWay(uint256 secondsIntoRound, uint256 earliest);
 
+    /// @notice Emitted when a batch of observations is witnessed for the first time, which proves that it existed at
+    /// `witnessedAt` (unix seconds).
     event Witnessed(bytes32 indexed batchHash, uint40 witnessedAt);
+    /// @notice Emitted when `settle` has read `maxRounds` rounds of the feed without reaching an outcome. Call it again
+    /// to continue from the feed's round `cursor`.
     event WalkPaused(MarketId indexed marketId, bytes32 marketsDigest, uint64 observedAt, uint80 cursor);
+    /// @notice Emitted when `settle` reaches the final outcome of a market's event, for the window that began at
+    /// `observedAt` (unix seconds). It read the feed's rounds from `startRoundId` to `lastRoundId`.
     event EventSettled(
         MarketId indexed marketId,
         bytes32 marketsDigest,
@@ -128,6 +134,8 @@ interface ISkillLedger {
     );
     /// @notice The committee was configured anew: the present epoch ends without effect.
     event TermBegun(uint16 indexed epoch, uint32 configuredVersion);
+    /// @notice Emitted when an epoch ends and the next begins. `weights` are the members' weights from now on, in bps
+    /// by member index, and `rounds` is how many market rounds the epoch counted.
     /// @param baseSixteenths How much of the base weights had to be mixed in for every bound to hold.
     event EpochClosed(uint16 indexed epoch, uint24 rounds, uint256 baseSixteenths, uint16[] weights);
 
@@ -164,8 +172,11 @@ interface ISkillLedger {
     /// Where the committee was configured anew, at any time: then the ledger starts anew, without new weights.
     function closeEpoch() external;
 
+    /// @notice Returns the committee whose members the ledger evaluates and whose weights it sets.
     function committee() external view returns (ICommittee);
 
+    /// @notice Returns the oracle that defines the markets, events and rounds of the forecasts that the ledger
+    /// evaluates.
     function oracle() external view returns (IRiskOracle);
 
     /// @notice Where the ledger stands.

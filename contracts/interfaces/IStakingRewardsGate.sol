@@ -12,8 +12,11 @@ interface IStakingRewardsGate {
     /// @notice Less than a whole period is here: a dribble would occupy the distributor for as long.
     error NotEnoughRewards(uint256 held, uint256 needed);
 
+    /// @notice Emitted when the gate sends one period's rewards to the distributor and starts that period. `amount` is
+    /// in base units of the reward token.
     /// @param period Seconds over which the distributor emits it.
     event RewardsReleased(uint256 amount, uint256 period);
+    /// @notice Emitted when the DAO takes tokens back from the gate. `amount` is in the token's base units.
     event Recalled(address indexed token, uint256 amount);
 
     /// @notice Follows the score, then hands the distributor one period of the emission. Anyone may call. While suspended
@@ -23,5 +26,6 @@ interface IStakingRewardsGate {
     /// @notice Sends tokens to the DAO. Of the DAO alone, at any time.
     function recall(IERC20 token, uint256 amount) external;
 
+    /// @notice Returns the staking contract to which `release` sends rewards.
     function distributor() external view returns (IStakingRewards);
 }

@@ -116,8 +116,14 @@ interface ITrailingCaps {
     /// @notice The protocol reports another cap than was written.
     error PostConditionViolated(Parameter parameter, uint256 written, uint256 reported);
 
+    /// @notice Emitted when a market's policy is set, replaced, or taken over from a predecessor. The policy is enabled
+    /// unless `PolicyDisabled` follows.
     event PolicySet(MarketId indexed marketId, Policy policy);
+    /// @notice Emitted when an asset's policy is disabled. `update` leaves its caps as they are until a new policy is
+    /// set.
     event PolicyDisabled(MarketId indexed marketId);
+    /// @notice Emitted when `update` changes a supply or borrow cap in the protocol. `from`, `to` and `used` are in the
+    /// asset's base units.
     /// @param shareBps Part of the calm room that the score left.
     event CapMoved(
         MarketId indexed marketId,
@@ -129,7 +135,11 @@ interface ITrailingCaps {
     );
     /// @notice Somebody else wrote the cap. It does not rise above this value until somebody else writes a higher one.
     event OutsideCapSeen(MarketId indexed marketId, Parameter indexed parameter, uint128 value);
+    /// @notice Emitted when `update` leaves a cap unchanged because `reason` prevents a move. It is not emitted for a
+    /// cap that the policy leaves out.
     event CapSkipped(MarketId indexed marketId, Parameter indexed parameter, Reason reason);
+    /// @notice Emitted when `update` skips an asset entirely, for the given `reason`. The other assets of the call are
+    /// not affected.
     /// @param data What the call reverted with, for `AdapterFailed`.
     event MarketSkipped(MarketId indexed marketId, Reason reason, bytes data);
 
@@ -151,5 +161,7 @@ interface ITrailingCaps {
     /// @notice All zero for an asset without a policy.
     function policyOf(MarketId marketId) external view returns (Policy memory);
 
+    /// @notice Returns whether an asset's policy is enabled, and what is stored about its supply cap and its borrow
+    /// cap. Caps are in the asset's base units, and times in unix seconds. All fields are zero without a policy.
     function stateOf(MarketId marketId) external view returns (MarketState memory);
 }

@@ -130,13 +130,23 @@ interface ITreasuryRebalancer {
     /// @notice All that the treasury could redeem from both vaults fell by more than the move may lose.
     error ValueFell(uint256 valueBefore, uint256 valueAfter, uint256 maxLoss);
 
+    /// @notice Emitted when a vault is approved, so that edges may move assets into and out of it.
     event VaultApproved(IERC4626 indexed vault);
+    /// @notice Emitted when a vault loses its approval. Edges that use it move nothing until it is approved again, and
+    /// the treasury keeps its shares in it.
     event VaultDropped(IERC4626 indexed vault);
+    /// @notice Emitted when an edge is set or replaced. The edge is enabled, and its counts of high and calm rounds
+    /// restart.
     event EdgeSet(bytes32 indexed edgeId, Edge edge);
+    /// @notice Emitted when an edge is halted. It moves nothing in either direction until `setEdge` enables it again.
     event EdgeHalted(bytes32 indexed edgeId, address indexed by);
+    /// @notice Emitted when an edge's cap is lowered. `dailyCap` is the most that it may now move within any 24 hours,
+    /// in the asset's base units.
     event EdgeCapLowered(bytes32 indexed edgeId, uint128 dailyCap);
     /// @notice What lies in the refuge is the DAO's to move from here on.
     event OutstandingForgotten(bytes32 indexed edgeId, uint256 shares);
+    /// @notice Emitted when the total cap is set or lowered. `dailyCap` is the most that all edges together may now
+    /// move within any 24 hours, in the asset's base units.
     event TotalCapSet(uint128 dailyCap);
     /// @notice A new round of an edge's market: its rows, and the rates of both vaults that the next round's moves are
     /// measured against, assets for a million whole shares; 0 where a vault did not say.
@@ -148,6 +158,8 @@ interface ITreasuryRebalancer {
         uint256 fromRate,
         uint256 refugeRate
     );
+    /// @notice Emitted when the treasury's assets move along an edge, into the refuge or back out of it. The treasury
+    /// receives the new shares.
     /// @param sharesOut Shares of the vault that was left.
     /// @param assets What came out of it and went into the other.
     /// @param sharesIn Shares of the vault that was entered.
@@ -161,7 +173,11 @@ interface ITreasuryRebalancer {
     );
     /// @notice A move took less than was wanted; the rest waits for the next one.
     event MoveCut(bytes32 indexed edgeId, Limit limit, uint256 sharesWanted, uint256 sharesMoved);
+    /// @notice Emitted when a rebalancing moves nothing along an edge, for the given `reason`. `cause` holds the revert
+    /// data if a call failed, and is empty otherwise.
     event EdgeSkipped(bytes32 indexed edgeId, Reason reason, bytes cause);
+    /// @notice Emitted when `sweep` sends the rebalancer's whole balance of a token to the treasury. `amount` is in the
+    /// token's base units.
     event Swept(IERC20 indexed token, uint256 amount);
 
     /// @notice Admits a vault of the treasury's asset. Only CONFIGURATOR_ROLE, which a timelock holds.
@@ -218,6 +234,7 @@ interface ITreasuryRebalancer {
     /// @notice The cap of all edges together, and how much of it is left now.
     function totalCap() external view returns (uint128 dailyCap, uint256 leftToday);
 
+    /// @notice Returns whether edges may move assets into and out of the vault.
     function isApproved(IERC4626 vault) external view returns (bool);
 
     /// @notice Whose shares are moved, and the only address that ever gets anything.

@@ -15,7 +15,11 @@ interface IWithdrawingAdapter {
         uint256 failures;
     }
 
+    /// @notice Emitted at the end of each `withdrawIdle` for the collateral `asset`, even if nothing could be
+    /// withdrawn. `withdrawal` says how much returned to the vault and how much remains in that collateral's markets.
     event IdleWithdrawn(address indexed asset, Withdrawal withdrawal);
+    /// @notice Emitted when a withdrawal of idle assets reverts or runs out of gas. The freeze stays in force, and
+    /// anyone may try again with `withdrawIdle`.
     /// @param lender What lends there for the vault: one of its routes, or itself. Zero where no place was tried.
     /// @param marketId On Morpho Blue; zero for a whole MetaMorpho vault.
     /// @param cause What it reverted with; nothing where it ran out of gas.

@@ -18,9 +18,11 @@ import {IncentiveGate} from "./IncentiveGate.sol";
 contract AaveIncentiveGate is IncentiveGate {
     using SafeCast for uint256;
 
+    /// @notice Returns Aave's EmissionManager, in which the gate must be the reward's emission admin.
     IAaveEmissionManager public immutable emissionManager;
     /// @notice The aToken or debt token whose holders earn.
     address public immutable asset;
+    /// @notice Returns the reward token whose emission the gate suspends and resumes.
     address public immutable reward;
 
     constructor(

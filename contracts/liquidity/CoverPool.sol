@@ -40,11 +40,17 @@ contract CoverPool is ICoverPool, ERC4626, Governed, ReentrancyGuardTransient {
     using PremiumStream for PremiumStream.Stream;
     using SafeCast for uint256;
 
+    /// @notice Returns the oracle whose scores set the price of cover.
     IRiskOracle public immutable oracle;
     /// @notice Longest time between two rounds of a feed, past which a cover is void.
     Duration public immutable gapLimit;
+    /// @notice Returns how many seconds an owner must wait after `requestExit` before it can redeem its shares.
     Duration public immutable exitDelay;
+    /// @notice Returns for how many seconds after the exit delay shares can be redeemed. An owner who misses this
+    /// window must request the exit again.
     Duration public immutable exitWindow;
+    /// @notice Returns for how many seconds after the end of its term a cover can be settled. After that it can only
+    /// lapse.
     Duration public immutable claimPeriod;
 
     uint256 public override held;

@@ -61,6 +61,8 @@ contract ScoreGatedVault is IScoreGatedVault, ERC4626, ReentrancyGuardTransient 
         IERC20(newVault.asset()).forceApprove(address(newVault), type(uint256).max);
     }
 
+    /// @notice Deposits the caller's `assets` into the underlying vault, and returns the shares minted to `receiver`.
+    /// The caller must have approved the assets. Reverts above `maxDeposit`, which is 0 while the gate is closed.
     function deposit(
         uint256 assets,
         address receiver
@@ -77,6 +79,8 @@ contract ScoreGatedVault is IScoreGatedVault, ERC4626, ReentrancyGuardTransient 
         emit Deposit(msg.sender, receiver, assets, shares);
     }
 
+    /// @notice Mints `shares` to `receiver`, and returns the assets that the caller paid for them. The caller must have
+    /// approved `previewMint(shares)` assets. Reverts above `maxMint`, which is 0 while the gate is closed.
     function mint(
         uint256 shares,
         address receiver
@@ -95,6 +99,8 @@ contract ScoreGatedVault is IScoreGatedVault, ERC4626, ReentrancyGuardTransient 
         emit Deposit(msg.sender, receiver, assets, shares);
     }
 
+    /// @notice Sends `assets` to `receiver`, even while the gate is closed, and returns how many of `owner`'s shares
+    /// were burned. A caller other than the owner needs an allowance for them. Reverts above `maxWithdraw`.
     function withdraw(
         uint256 assets,
         address receiver,
@@ -113,6 +119,8 @@ contract ScoreGatedVault is IScoreGatedVault, ERC4626, ReentrancyGuardTransient 
         emit Withdraw(msg.sender, receiver, owner, assets, shares);
     }
 
+    /// @notice Burns `owner`'s `shares`, even while the gate is closed, and returns the assets sent to `receiver`. A
+    /// caller other than the owner needs an allowance for the shares. Reverts above `maxRedeem`.
     function redeem(
         uint256 shares,
         address receiver,
@@ -146,50 +154,71 @@ contract ScoreGatedVault is IScoreGatedVault, ERC4626, ReentrancyGuardTransient 
         (reason, , ) = _judge();
     }
 
+    /// @notice Returns the most assets that can be deposited now, in base units: 0 while the gate is closed, and
+    /// otherwise the underlying vault's limit for the gate.
     function maxDeposit(address) public view override(ERC4626, IERC4626) returns (uint256) {
         return closedBecause() == Reason.None ? vault.maxDeposit(address(this)) : 0;
     }
 
+    /// @notice Returns the most shares that can be minted now: 0 while the gate is closed, and otherwise the underlying
+    /// vault's limit for the gate.
     function maxMint(address) public view override(ERC4626, IERC4626) returns (uint256) {
         return closedBecause() == Reason.None ? vault.maxMint(address(this)) : 0;
     }
 
+    /// @notice Returns the most assets that `owner` can withdraw now, in base units: what its shares redeem for, up to
+    /// the underlying vault's limit for the gate. The score has no effect on it.
     function maxWithdraw(address owner) public view override(ERC4626, IERC4626) returns (uint256) {
         return Math.min(vault.previewRedeem(balanceOf(owner)), vault.maxWithdraw(address(this)));
     }
 
+    /// @notice Returns the most shares that `owner` can redeem now: its balance, up to the underlying vault's limit for
+    /// the gate. The score has no effect on it.
     function maxRedeem(address owner) public view override(ERC4626, IERC4626) returns (uint256) {
         return Math.min(balanceOf(owner), vault.maxRedeem(address(this)));
     }
 
+    /// @notice Returns the shares that depositing `assets` would mint, after the underlying vault's fees. It does not
+    /// check whether the gate is open.
     function previewDeposit(uint256 assets) public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.previewDeposit(assets);
     }
 
+    /// @notice Returns the assets that minting `shares` would cost, in base units and including the underlying vault's
+    /// fees. It does not check whether the gate is open.
     function previewMint(uint256 shares) public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.previewMint(shares);
     }
 
+    /// @notice Returns the shares that withdrawing `assets` would burn, including the underlying vault's fees.
     function previewWithdraw(uint256 assets) public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.previewWithdraw(assets);
     }
 
+    /// @notice Returns the assets that redeeming `shares` would pay, in base units and after the underlying vault's
+    /// fees.
     function previewRedeem(uint256 shares) public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.previewRedeem(shares);
     }
 
+    /// @notice Returns how many shares `assets` are worth at the underlying vault's rate, ignoring fees and limits.
     function convertToShares(uint256 assets) public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.convertToShares(assets);
     }
 
+    /// @notice Returns what `shares` are worth at the underlying vault's rate, in the asset's base units and ignoring
+    /// fees and limits.
     function convertToAssets(uint256 shares) public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.convertToAssets(shares);
     }
 
+    /// @notice Returns what all of the gate's shares are worth, in the asset's base units. Tokens that were sent
+    /// directly to the gate do not count.
     function totalAssets() public view override(ERC4626, IERC4626) returns (uint256) {
         return vault.convertToAssets(totalSupply());
     }
 
+    /// @notice Returns the decimals of the gate's shares, which are those of the underlying vault's shares.
     function decimals() public view override(ERC4626, IERC20Metadata) returns (uint8) {
         return _vaultDecimals;
     }

@@ -47,6 +47,7 @@ contract TreasuryRebalancer is ITreasuryRebalancer, Governed, ReentrancyGuardTra
     using SpendingLog for SpendingLog.Log;
     using VaultMove for VaultMove.Plan;
 
+    /// @notice Returns the most edges that `rebalance` accepts. A longer list reverts with `BatchTooLong`.
     uint256 public constant MAX_BATCH = 16;
     /// @notice Most gas for asking the oracle and counting, the rates of both vaults included.
     uint256 public constant COUNT_GAS = 3_000_000;
@@ -57,6 +58,7 @@ contract TreasuryRebalancer is ITreasuryRebalancer, Governed, ReentrancyGuardTra
 
     address public immutable override treasury;
     IERC20 public immutable override asset;
+    /// @notice Returns the oracle whose scores the edges follow.
     IRiskOracle public immutable oracle;
 
     uint128 private _totalCap;

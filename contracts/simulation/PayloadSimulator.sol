@@ -32,6 +32,7 @@ contract PayloadSimulator is IPayloadSimulator, Proxy {
     /// @dev Of a question: contract, gas and length.
     uint256 private constant HEAD = 26;
 
+    /// @notice Delegates a plain transfer of ether to the timelock's own code, which accepts or rejects it.
     receive() external payable {
         _fallback();
     }

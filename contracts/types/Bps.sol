@@ -24,6 +24,7 @@ function greaterOrEqual(Bps a, Bps b) pure returns (bool) {
     return Bps.unwrap(a) >= Bps.unwrap(b);
 }
 
+/// @notice Returns the number of basis points as a plain integer.
 function toUint(Bps a) pure returns (uint256) {
     return Bps.unwrap(a);
 }

@@ -6,6 +6,7 @@ type Duration is uint32;
 
 using {toSeconds} for Duration global;
 
+/// @notice Returns the number of seconds as a plain integer.
 function toSeconds(Duration a) pure returns (uint256) {
     return Duration.unwrap(a);
 }

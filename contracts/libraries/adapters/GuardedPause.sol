@@ -6,6 +6,7 @@ import {IPauseAdapter, Rung} from "../../interfaces/IPauseAdapter.sol";
 /// @notice What pause adapters have in common: one guardian, which raises to a rung that the protocol has, and only where
 /// it stands lower (G1, G3). An adapter says how.
 abstract contract GuardedPause is IPauseAdapter {
+    /// @notice Returns the guardian, which alone may call `raise`.
     address public immutable guardian;
 
     constructor(address newGuardian) {

@@ -32,6 +32,7 @@ abstract contract QuorumReports is Governed {
     /// @dev Offset of an observation, its six words, the length of its scores.
     uint256 private constant OBSERVATION_LENGTH = 32 + 6 * 32 + 32;
 
+    /// @notice Returns the committee whose signed observations the oracle accepts.
     IRoster public immutable committee;
     Duration internal immutable ROUND_LENGTH;
     Duration internal immutable MAX_AGE;

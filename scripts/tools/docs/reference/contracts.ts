@@ -114,6 +114,15 @@ export function renderUnit(unit: Unit, units: readonly Unit[]): string | null {
   return [`### ${unit.name}`, origin, header, ...sections].filter((part) => part !== "").join("\n\n");
 }
 
+/** A function or an event must say what it does: a list of its parameters or results is not enough. */
+function isDescribed(member: Declaration): boolean {
+  const text = renderNatSpec(member);
+  const needsProse = member.nodeType === "FunctionDefinition" || member.nodeType === "EventDefinition";
+  const isConstructor = member.kind === "constructor";
+
+  return text !== "" && (!needsProse || isConstructor || !text.startsWith("- "));
+}
+
 /** The public declarations without a description, each as its unit's name and its signature up to the parameters' end. */
 export function listUndescribed(units: readonly Unit[]): readonly string[] {
   return units.flatMap((unit) => {
@@ -123,7 +132,8 @@ export function listUndescribed(units: readonly Unit[]): readonly string[] {
 
     const signatures = listPublicMembers(unit, units)
       .filter(({ nodeType }) => SECTIONS.some(([, nodeTypes]) => nodeTypes.includes(nodeType)))
-      .filter((member) => renderNatSpec(member) === "" && !isInherited(member, unit, units))
+      .filter((member) => !isDescribed(member))
+      .filter((member) => member.constant === true || !isInherited(member, unit, units))
       .filter(({ documentation }) => documentation?.text.includes("@inheritdoc") !== true)
       .map((member) =>
         renderSignature(member, source).replace(/(?<=^(?:function|event|error) [^)]*\)).*| [={] .*/, ""),
@@ -138,6 +148,12 @@ export function listUndescribed(units: readonly Unit[]): readonly string[] {
 
 /** Declarations that were there before descriptions were required. The list may only become shorter. */
 const OLDER_UNDESCRIBED = "scripts/tools/docs/reference/older-undescribed.txt";
+
+/** Only errors and types can be excused. A function, getter or event is refused even if the list names it. */
+const readOlderUndescribed = (): readonly string[] =>
+  readFileSync(OLDER_UNDESCRIBED, "utf8")
+    .split("\n")
+    .filter((line) => /^\w+: (?:error|struct|enum|type) /.test(line));
 
 /** Throws unless every public declaration has a description, or is one of the older ones. */
 export function requireDescriptions(undescribed: readonly string[], older: readonly string[]): void {
@@ -168,7 +184,7 @@ If a call did nothing, look up its skip reason under the type \`Reason\` of [the
 export function renderContracts(): string {
   const files = globSync("contracts/**/*.sol", { exclude: LEFT_OUT }).sort();
   const units = parseUnits(new Map(files.map((file) => [file, readFileSync(file)])));
-  requireDescriptions(listUndescribed(units), readFileSync(OLDER_UNDESCRIBED, "utf8").trimEnd().split("\n"));
+  requireDescriptions(listUndescribed(units), readOlderUndescribed());
 
   const shown = units.filter((unit) => renderUnit(unit, units) !== null);
 

@@ -8,6 +8,7 @@ export interface Declaration {
   readonly name?: string;
   /** Offset and length in bytes, and the file's index. */
   readonly src: string;
+  readonly kind?: string;
   readonly visibility?: string;
   readonly constant?: boolean;
   readonly contractKind?: "contract" | "interface" | "library";
