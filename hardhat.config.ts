@@ -7,7 +7,7 @@ import { forCoverage, isCoverage } from "./scripts/tools/hardhat/coverage.ts";
 import { chooseGas } from "./scripts/tools/hardhat/fixed-gas.ts";
 import { buildPlugin } from "./scripts/tools/hardhat/plugin.ts";
 import { solcOf } from "./scripts/tools/hardhat/solc.ts";
-import { solidityTests } from "./scripts/tools/hardhat/test-files.ts";
+import { READS_OWN_BUILD, solidityTests } from "./scripts/tools/hardhat/test-files.ts";
 
 const require = createRequire(import.meta.url);
 const AAVE = "@aave-dao/aave-v3-origin/src/contracts";
@@ -53,6 +53,7 @@ const FOR_OLD_GOVERNORS = {
 const invariantRuns = (runs: number) => ({
   fuzz: { runs: Math.max(64, runs) },
   invariant: { runs, depth: 100, failOnRevert: true },
+  fsPermissions: READS_OWN_BUILD,
 });
 
 const throughTheIr = (sources: readonly string[], runs: number) =>

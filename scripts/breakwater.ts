@@ -12,6 +12,7 @@ const COMMANDS: Readonly<
   propose: ["turns a short file into a reviewed proposal", () => import("./propose.ts")],
   start: ["plays a crisis on a local chain, guarded and unguarded", () => import("./start.ts")],
   dev: ["runs a whole system on a local chain, to vote in and to build on", () => import("./dev.ts")],
+  init: ["writes an example project that guards a lender of your own", () => import("./init.ts")],
   rehearse: [
     "tries Breakwater on a fork of your own chain, and gives a verdict",
     () => import("./rehearse.ts"),
@@ -56,7 +57,7 @@ const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
 if (major < OLDEST[0] || (major === OLDEST[0] && minor < OLDEST[1])) {
   process.stderr.write(
-    `Node ${process.versions.node} is too old: install Node ${OLDEST.join(".")} or later.\n`,
+    `Node ${process.versions.node} is too old: install Node ${OLDEST.join(".")} or later. Then delete node_modules and run npm install again, because npm skips some binaries on an old Node.\n`,
   );
   process.exitCode = 1;
 } else if (first === "--version") {

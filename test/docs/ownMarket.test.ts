@@ -12,7 +12,7 @@ const EXCERPT = /^`(docs\/\S+)`:\n\n```\w+\n([\s\S]*?)```$/gm;
 describe("docs/your-own-market.md", () => {
   it("shows code as it stands in the files that the tests run", () => {
     const excerpts = [...read("docs/your-own-market.md").matchAll(EXCERPT)];
-    expect(excerpts).to.have.lengthOf(6);
+    expect(excerpts).to.have.lengthOf(7);
     for (const [, path = "", code = ""] of excerpts) {
       expect(onOneLine(read(path)), path).to.include(onOneLine(code));
     }

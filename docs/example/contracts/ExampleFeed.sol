@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-pragma solidity 0.8.37;
+pragma solidity ^0.8.20;
 
 /// @notice A price in USD with eight decimals, which anyone may set.
 contract ExampleFeed {

@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import type { HardhatUserConfig } from "hardhat/config";
+import { READS_OWN_BUILD } from "./test-files.ts";
 
 const FOLDER = ".breakwater/prove/coverage";
 
@@ -43,7 +44,7 @@ export const forCoverage = ({ solidity, ...config }: Config): HardhatUserConfig 
   typechain: { dontOverrideCompile: true },
   test: {
     mocha: { ...config.test?.mocha, parallel: true, jobs: availableParallelism() },
-    solidity: { profiles: { default: { fuzz: { runs: 16 } } } },
+    solidity: { profiles: { default: { fuzz: { runs: 16 }, fsPermissions: READS_OWN_BUILD } } },
   },
   solidity: {
     ...solidity,

@@ -15,6 +15,9 @@ export const isLong = (file: string): boolean => LONG.test(file) || LONG_SOLIDIT
 export const solidityTests = (args: readonly string[]): string =>
   args.some((arg) => LONG_SOLIDITY.test(arg)) ? "test" : "test/contracts";
 
+/** `BreakwaterSuite` deploys from artifacts. */
+export const READS_OWN_BUILD = { readDirectory: ["artifacts/contracts"] };
+
 export const longFiles = (): readonly string[] =>
   globSync("test/**/*.{test.ts,t.sol}", { cwd: ROOT }).filter(isLong).sort();
 

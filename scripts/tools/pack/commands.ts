@@ -1,14 +1,16 @@
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
 import { build, stop } from "esbuild";
 import ts from "typescript";
 import { BUNDLE_OPTIONS, bundlePage } from "../../../committee/page/bundle.ts";
 import { bundlePanel } from "../../dev/server.ts";
+import { CONTRACTS_TARBALL } from "../../init/project.ts";
 import { writeArtifacts } from "./artifacts.ts";
+import { writeContracts } from "./contracts.ts";
 import { writeDeclarations } from "./declarations.ts";
 import { listExports, PUBLIC_MODULES, readReleasedModules, writeForwarders } from "./modules.ts";
 import type { ReleasedModule } from "./modules.ts";
-import { findFiles, read, ROOT, writeTo } from "./sources.ts";
+import { findFiles, makeTarball, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
 import { THIRD_PARTY_LIST, writeThirdParty } from "./third-party.ts";
 import type { ThirdPartyUse } from "./third-party.ts";
@@ -31,6 +33,7 @@ const DATA = [
   "scripts/deploy/released.json",
   "scripts/simulation/scenarios/*.json",
   "deployments/parameters/*.json",
+  "docs/example/{*.*,contracts/*,test/*}",
   "docs/own-model/*",
   "docs/recordings/*",
   "docs/review-proposals.yml",
@@ -53,6 +56,10 @@ export async function writeCommands(folder = "dist"): Promise<string> {
   write("hardhat.config.js", read("scripts/tools/pack/hardhat.config.js"));
   write("README.md", read("scripts/tools/pack/breakwater.md"));
   writePages(write);
+
+  const vendor = join(ROOT, folder, dirname(CONTRACTS_TARBALL));
+  mkdirSync(vendor);
+  makeTarball(writeContracts(join(folder, "unpacked")), vendor);
 
   const uses = [
     ...(await writeBundles(write)),

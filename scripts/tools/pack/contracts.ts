@@ -1,7 +1,9 @@
 import { globSync } from "node:fs";
+import { createRequire } from "node:module";
 import { basename } from "node:path";
+import type { CompilerOutput, CompilerOutputContract } from "hardhat/types/solidity";
 import ts from "typescript";
-import { findFiles, read, ROOT, writeTo } from "./sources.ts";
+import { findFiles, makeTarball, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
 import { readLicences } from "./third-party.ts";
 
@@ -32,10 +34,8 @@ export function writeContracts(folder = ".breakwater/pack/contracts"): string {
   writeTesting(write);
   for (const file of findFiles("docs/example/{*.*,contracts/*,test/*}"))
     write(file.slice("docs/".length), read(file));
-  for (const file of findFiles("artifacts/contracts/**/*.sol/*.json")) {
-    const { abi } = JSON.parse(read(file)) as { abi: unknown };
+  for (const [name, { abi }] of compileAbis()) {
     const text = JSON.stringify(abi);
-    const name = basename(file, ".json");
     write(`abi/${name}.json`, `${text}\n`);
     write(`abi/${name}.js`, `export const abi = ${text};\n`);
     // Literal types: viem and abitype read a contract's functions out of them.
@@ -50,7 +50,32 @@ export function writeContracts(folder = ".breakwater/pack/contracts"): string {
   return folder;
 }
 
-/** What testing/suite.ts deploys. */
+interface Solc {
+  compile(input: string, callbacks: { readonly import: (path: string) => { contents: string } }): string;
+}
+
+/** By name. Without their code, all contracts compile in seconds. */
+function compileAbis(): readonly (readonly [string, CompilerOutputContract])[] {
+  const files = findFiles("contracts/**/*.sol");
+  const input = {
+    language: "Solidity",
+    sources: Object.fromEntries(files.map((file) => [file, { content: read(file) }])),
+    settings: { evmVersion: "cancun", outputSelection: { "*": { "*": ["abi"] } } },
+  };
+
+  const solc = createRequire(import.meta.url)("solc") as Solc;
+  const text = solc.compile(JSON.stringify(input), {
+    import: (path) => ({ contents: read(`node_modules/${path}`) }),
+  });
+  const { contracts, errors } = JSON.parse(text) as CompilerOutput;
+
+  const error = errors?.find(({ severity }) => severity === "error");
+  if (error !== undefined) throw new Error(error.formattedMessage);
+
+  return files.flatMap((file) => Object.entries(contracts?.[file] ?? {}));
+}
+
+/** What testing/suite.ts and testing/BreakwaterSuite.sol deploy. */
 const SUITE = [
   "ModelRegistry",
   "Committee",
@@ -88,4 +113,13 @@ function addresses(): Readonly<Record<string, Readonly<Record<string, string>>>>
       Object.fromEntries(Object.entries(contracts).map(([name, { address }]) => [name, address])),
     ]),
   );
+}
+
+// `init` runs this in a clone, and names the folder for the tarball. The build takes the contracts that this file has in
+// quotes. One must lie outside contracts/, or TypeChain would drop that folder from its paths: "TimelockController".
+if (import.meta.main) {
+  const { buildFor } = await import("../hardhat/build.ts");
+  if (!(await buildFor("scripts/tools/pack/contracts.ts"))) process.exit(1);
+
+  makeTarball(writeContracts(`.breakwater/pack/contracts-${process.pid}`), process.argv[2] ?? ROOT);
 }

@@ -1,4 +1,5 @@
 import { globSync } from "node:fs";
+import { FORGE as FORGE_PACKAGE } from "../../init/project.ts";
 import { Project } from "./project.ts";
 import { read, ROOT } from "./sources.ts";
 
@@ -6,17 +7,7 @@ export const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"
 /** Before a manual's lines: it gives them job control, and ends their jobs however they end. */
 export const AS_IN_A_TERMINAL =
   "set -m; trap 'for job in $(jobs -p); do kill -- -$job 2> /dev/null || true; done; wait' EXIT";
-export const FORGE = "@foundry-rs/forge@1.7.1";
-
-/** What Foundry asks of a compiler, answered by npm's: a build needs no other host. */
-export const SOLC = `#!/usr/bin/env node
-const solc = require("solc");
-if (process.argv.includes("--version")) {
-  console.log("solc, the solidity compiler commandline interface\\nVersion: " + solc.version().replace(".Emscripten.clang", ".Linux.g++"));
-} else {
-  process.stdout.write(solc.compile(require("node:fs").readFileSync(0, "utf8")));
-}
-`;
+export const FORGE = `${FORGE_PACKAGE.name}@${FORGE_PACKAGE.version}`;
 
 /**
  * A copy of docs/example outside the repository, with `@breakwater/contracts` from this tarball or folder.
@@ -31,7 +22,7 @@ export function installExample(
   const files = globSync("{*.*,contracts/*,test/*}", { cwd: `${ROOT}/docs/example` }).map(
     (file) => [file, read(`docs/example/${file}`)] as const,
   );
-  const project = new Project(parent, name, { ...Object.fromEntries(files), "solc.cjs": SOLC });
+  const project = new Project(parent, name, Object.fromEntries(files));
   project.run("Install the example", "npm", ...INSTALL, contracts, FORGE, ...more);
   return project;
 }

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
@@ -25,4 +26,16 @@ export function writeTo(folder: string): Write {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, content);
   };
+}
+
+/** Packs a folder of the repository and removes it. Returns the path of the tarball, which is in `target`. */
+export function makeTarball(folder: string, target: string): string {
+  const cwd = join(ROOT, folder);
+  const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", target];
+  const words = execFileSync("npm", args, { cwd, encoding: "utf8" });
+  rmSync(cwd, { recursive: true });
+
+  // A list up to npm 11, an object by the package's name from npm 12 on.
+  const [{ filename }] = Object.values(JSON.parse(words) as object) as [{ filename: string }];
+  return join(target, filename);
 }

@@ -6,10 +6,9 @@ import { join } from "node:path";
 import type { BuildInfo } from "../../../../scripts/deploy/artifacts.ts";
 import { writeCommands } from "../../../../scripts/tools/pack/commands.ts";
 import { INSTALL } from "../../../../scripts/tools/pack/example.ts";
-import { makeTarball } from "../../../../scripts/tools/pack/main.ts";
 import { PUBLIC_MODULES, readReleasedModules } from "../../../../scripts/tools/pack/modules.ts";
 import { Project } from "../../../../scripts/tools/pack/project.ts";
-import { read, ROOT } from "../../../../scripts/tools/pack/sources.ts";
+import { makeTarball, read, ROOT } from "../../../../scripts/tools/pack/sources.ts";
 
 const PROGRAM = "test/scripts/tools/pack/deploy-everything.js";
 const TSC = join(ROOT, "node_modules/.bin/tsc");

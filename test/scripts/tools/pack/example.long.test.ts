@@ -28,7 +28,7 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
   });
 
   it("passes under Hardhat", () => {
-    expect(project.run("Test", "hardhat", "test")).to.contain("26 passing (2 solidity, 24 mocha)");
+    expect(project.run("Test", "hardhat", "test")).to.contain("27 passing (3 solidity, 24 mocha)");
   });
 
   it("has types that refuse a wrong name", () => {
@@ -49,7 +49,7 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
 
   it("passes under forge", () => {
     expect(project.run("Test", "forge", "test", "--use", "./solc.cjs")).to.contain(
-      "2 tests passed, 0 failed",
+      "3 tests passed, 0 failed",
     );
   });
 
@@ -212,7 +212,7 @@ await oracle.roundLenght();`;
   });
 
   it("fails with an adapter that obeys anybody", () => {
-    const adapter = "contracts/SimpleLenderAdapter.sol";
+    const adapter = "node_modules/@breakwater/contracts/adapters/BasicAdapter.sol";
     const original = project.read(adapter);
     project.write({ [adapter]: original.replace("msg.sender != steward", "false") });
     const said = project.run("Test", "bash", "-c", "hardhat test mocha; echo exit $?");

@@ -10,7 +10,7 @@ import { freePorts } from "../../../../scripts/demo/stage/members.ts";
 import { serveRpc } from "../../../../scripts/demo/stage/rpc.ts";
 import { writeCommands } from "../../../../scripts/tools/pack/commands.ts";
 import { INSTALL } from "../../../../scripts/tools/pack/example.ts";
-import { makeTarball } from "../../../../scripts/tools/pack/main.ts";
+import { makeTarball } from "../../../../scripts/tools/pack/sources.ts";
 import { Project } from "../../../../scripts/tools/pack/project.ts";
 import { closeAll } from "../../../committee/alerts/aWebhook.ts";
 import { aFundedDao, aListener, THIEF } from "../../../committee/jobs/governance/aWatchedDao.ts";

@@ -2,7 +2,7 @@ import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { FORGE, INSTALL, SOLC } from "../../../../scripts/tools/pack/example.ts";
+import { FORGE, INSTALL } from "../../../../scripts/tools/pack/example.ts";
 import { Project } from "../../../../scripts/tools/pack/project.ts";
 import { read, ROOT } from "../../../../scripts/tools/pack/sources.ts";
 
@@ -22,7 +22,7 @@ describe("A Foundry project with this repository in lib/", () => {
       const project = new Project(folder, "project", {
         ...Object.fromEntries(installed.map((file) => [`lib/breakwater/${file}`, read(file)])),
         "foundry.toml": settings,
-        "solc.cjs": SOLC,
+        "solc.cjs": read("docs/example/solc.cjs"),
         "src/All.sol": `pragma solidity 0.8.37;\n${imports.join("")}`,
         "src/BorrowLimit.sol": read("docs/example/contracts/BorrowLimit.sol"),
         "test/BorrowLimit.t.sol": read("docs/example/test/BorrowLimit.t.sol").replace(

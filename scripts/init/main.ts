@@ -1,0 +1,97 @@
+import { spawnSync } from "node:child_process";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { printable } from "../../committee/lib/words.ts";
+import { CONTRACTS_TARBALL, ROOT, listProjectFiles } from "./project.ts";
+
+interface Options {
+  readonly folder: string;
+  readonly foundry: boolean;
+}
+
+/** Only a clone has these. */
+const SETUP = join(ROOT, "scripts/tools/setup/run.mjs");
+const PACKER = join(ROOT, "scripts/tools/pack/contracts.ts");
+
+/** A link counts, even one that leads nowhere. So does a file in the place of one of the path's folders. */
+function findObstacle(path: string): string | undefined {
+  const folder = dirname(path);
+  if (!existsSync(`${folder}/`)) return findObstacle(folder);
+
+  return lstatSync(path, { throwIfNoEntry: false }) && path;
+}
+
+function requireFree(folder: string, files: readonly string[]): void {
+  const obstacles = new Set(files.flatMap((file) => findObstacle(join(folder, file)) ?? []));
+  const [first] = obstacles;
+  if (first === undefined) return;
+
+  const subject = obstacles.size === 1 ? `${first} exists` : `${first} and ${obstacles.size - 1} more exist`;
+  throw new BreakwaterError(
+    "INIT_REFUSED",
+    `${printable(subject)} already, so nothing was written: name a new folder.`,
+  );
+}
+
+/** The package `breakwater` carries the tarball. A clone packs its own contracts, so a fork's project tests the fork. */
+function readContractsTarball(): Buffer {
+  if (!existsSync(SETUP)) return readFileSync(join(ROOT, CONTRACTS_TARBALL));
+
+  const place = mkdtempSync(join(tmpdir(), "breakwater-init-"));
+  process.stderr.write(
+    "Packing @breakwater/contracts. The first time, that compiles the oracle and its hooks.\n",
+  );
+
+  try {
+    const { status } = spawnSync(process.execPath, [SETUP, "--no-contracts", PACKER, place], {
+      cwd: ROOT,
+      stdio: ["ignore", "ignore", "inherit"],
+    });
+    if (status !== 0)
+      throw new BreakwaterError(
+        "INIT_REFUSED",
+        "The contracts could not be packed, so no file was written: the reason is above.",
+      );
+
+    return readFileSync(join(place, basename(CONTRACTS_TARBALL)));
+  } finally {
+    rmSync(place, { recursive: true });
+  }
+}
+
+export function main({ folder, foundry }: Options): void {
+  const texts = listProjectFiles(foundry);
+  requireFree(folder, [...texts.keys(), CONTRACTS_TARBALL]);
+
+  mkdirSync(folder, { recursive: true });
+  accessSync(folder, constants.W_OK);
+
+  for (const [file, content] of [...texts, [CONTRACTS_TARBALL, readContractsTarball()] as const]) {
+    const path = join(folder, file);
+    const isProgram = typeof content === "string" && content.startsWith("#!");
+
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, content, { flag: "wx", mode: isProgram ? 0o777 : 0o666 });
+  }
+
+  process.stdout
+    .write(`Wrote a project for ${foundry ? "Foundry" : "Hardhat"} to ${printable(folder)}. Run these there${foundry ? "" : ", with Node 22.18 or later"}:
+
+  npm install
+  npm test
+
+Then put your own lender into contracts/, and adapt contracts/SimpleLenderAdapter.sol and test/SimpleLender.t.sol.
+`);
+}

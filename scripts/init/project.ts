@@ -1,0 +1,45 @@
+// The files that `init` writes: docs/example, for one of the two tools.
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { readVersion } from "../../committee/lib/version.ts";
+
+export const ROOT = join(import.meta.dirname, "../..");
+export const FORGE = { name: "@foundry-rs/forge", version: "1.7.1" };
+/** In a project, and in the package `breakwater`. */
+export const CONTRACTS_TARBALL = `vendor/breakwater-contracts-${readVersion()}.tgz`;
+
+const EXAMPLE = join(ROOT, "docs/example");
+const FOR_FOUNDRY = ["foundry.toml", "solc.cjs", "{contracts,test}/*.sol"];
+const FOR_HARDHAT = ["*.{js,ts}", "pearl.json", "{contracts,test}/*.{sol,ts}"];
+
+/** `keys*` are the folders of the tutorial's members. */
+const IGNORED = ["node_modules", "artifacts", "cache", "out", "types", ".breakwater", "keys*"];
+
+const readExample = (file: string): string => readFileSync(join(EXAMPLE, file), "utf8");
+
+function describePackage(isFoundry: boolean): object {
+  const example = JSON.parse(readExample("package.json")) as {
+    readonly devDependencies: { readonly solc: string };
+  };
+  const { devDependencies } = example;
+
+  return {
+    ...example,
+    scripts: { test: isFoundry ? "forge test --use ./solc.cjs" : "hardhat test" },
+    dependencies: { "@breakwater/contracts": `file:${CONTRACTS_TARBALL}` },
+    devDependencies: isFoundry
+      ? { [FORGE.name]: FORGE.version, solc: devDependencies.solc }
+      : devDependencies,
+  };
+}
+
+/** Texts by their paths in the project. */
+export function listProjectFiles(isFoundry: boolean): ReadonlyMap<string, string> {
+  const copied = globSync(isFoundry ? FOR_FOUNDRY : FOR_HARDHAT, { cwd: EXAMPLE });
+
+  return new Map([
+    ["package.json", `${JSON.stringify(describePackage(isFoundry), null, 2)}\n`],
+    [".gitignore", IGNORED.map((name) => `/${name}/\n`).join("")],
+    ...copied.map((file) => [file, readExample(file)] as const),
+  ]);
+}
