@@ -74,6 +74,14 @@ export const config = {
     overrideTask("build")
       .setAction(() => import("./scripts/tools/hardhat/build-task.ts"))
       .build(),
+    overrideTask("test")
+      .setAction(async () => ({ default: (await import("./scripts/tools/hardhat/summary.ts")).runAllTests }))
+      .build(),
+    overrideTask(["test", "solidity"])
+      .setAction(async () => ({
+        default: (await import("./scripts/tools/hardhat/summary.ts")).runSolidityTests,
+      }))
+      .build(),
     overrideTask(["test", "mocha"])
       .setAction(() => import("./scripts/tools/hardhat/mocha-task.ts"))
       .build(),

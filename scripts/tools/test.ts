@@ -1,18 +1,19 @@
 import { existsSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
+import { delimiter, join, relative, resolve } from "node:path";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
-import { defineCommand } from "../../committee/lib/command-line/command.ts";
-import { FOLDER } from "../../committee/lib/command-line/values.ts";
+import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
+import { FOLDER, oneOf } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../command-line/run.ts";
 import { compileFor } from "../command-line/compile-for.ts";
 import { checkOptions, runTask } from "./hardhat/run-task.ts";
 import { longFiles, solidityTests } from "./hardhat/test-files.ts";
+import { SCOPES, listTests } from "./scopes.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const TEST = /\.(?:test\.ts|t\.sol)$/;
 
-/** Each named file takes a run of the compiler: for more files, one run for all is quicker. */
-const MOST_COMPILED_APART = 10;
+/** With these, Hardhat's own runner and reporter are used. */
+const LISTING_OPTION = /^-(?:v+$|-(?:coverage|gas-stats|grep-exclude|snapshot|verbosity))/;
 
 const isLong = process.argv[2] === "--long";
 
@@ -23,6 +24,14 @@ named are run alone, and only what they deploy is compiled. Any other option goe
 --grep PATTERN, --coverage or --gas-stats: npx hardhat test --help lists them.`,
   options: {
     long: { about: "the long tests" },
+    scope: {
+      value: oneOf(
+        "SCOPE",
+        SCOPES.map(({ name }) => name),
+      ),
+      about: "only the tests of one scope of docs/reference/scopes.md, such as core",
+    },
+    list: { about: "name every test, as is done for named files, instead of a summary by scope" },
     data: {
       value: FOLDER,
       about: "also the tests that compare the manual's figures with the market data in this folder",
@@ -31,10 +40,26 @@ named are run alone, and only what they deploy is compiled. Any other option goe
   words: "[FILE...]",
   passesOn: true,
   example: isLong ? "test/scenario/calm.long.test.ts" : "test/contracts/RiskOracle.submit.test.ts",
-  read: ({ long, data }, args) => ({ long, data, args }),
+  read: (values, args) => {
+    if (values.scope !== undefined && args.some((arg) => TEST.test(arg)))
+      throw new UsageError("Name either --scope or files");
+
+    return { ...values, args };
+  },
 });
 
-async function main({ long, data, args }: ReturnType<typeof command.read>): Promise<void> {
+function listScope(name: string, long: boolean): readonly string[] {
+  const longOnes = new Set(longFiles());
+  const files = SCOPES.filter((scope) => scope.name === name)
+    .flatMap(listTests)
+    .filter((file) => longOnes.has(file) === long);
+  if (files.length === 0)
+    throw new BreakwaterError("TEST_ABSENT", `The scope ${name} has no long tests: use npm test.`);
+
+  return files;
+}
+
+async function main({ long, data, scope, list, args }: ReturnType<typeof command.read>): Promise<void> {
   await checkOptions("test", args);
   const named = args.filter((arg) => TEST.test(arg)).map((file) => relative(ROOT, resolve(file)));
   const absent = [...named, ...(data === undefined ? [] : [data])].find(
@@ -47,11 +72,18 @@ async function main({ long, data, args }: ReturnType<typeof command.read>): Prom
     );
   if (data !== undefined) process.env["BREAKWATER_TEST_DATA"] = resolve(data);
   const options = args.filter((arg) => !TEST.test(arg) && arg !== "--no-compile");
-  const files = named.length === 0 && long ? longFiles() : named;
+  const chosen = scope === undefined ? named : listScope(scope, long);
+  const files = chosen.length === 0 && long ? longFiles() : chosen;
+
+  const isListed = list || named.length > 0 || options.some((option) => LISTING_OPTION.test(option));
+  process.env["BREAKWATER_TEST_SUMMARY"] = String(!isListed);
+  if (scope !== undefined) process.env["BREAKWATER_TEST_SCOPE"] = scope;
+
   // Contracts that report their lines are built apart, by Hardhat itself.
   const isCoverage = options.includes("--coverage");
+  // Long tests start commands, which must not compile side by side.
   if (!isCoverage)
-    compileFor(...(named.length === 0 || named.length > MOST_COMPILED_APART ? ["all"] : named));
+    compileFor(chosen.length === 0 || (long && chosen.length > 1) ? "all" : chosen.join(delimiter));
   const isCompiled = !isCoverage && solidityTests(files) === solidityTests([]);
   process.exitCode = runTask("test", [...options, ...(isCompiled ? ["--no-compile"] : []), ...files]);
 }

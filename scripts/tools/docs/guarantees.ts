@@ -4,13 +4,14 @@ import { BreakwaterError } from "../../../committee/lib/errors.ts";
 import { defineCommand } from "../../../committee/lib/command-line/command.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { isLong } from "../hardhat/test-files.ts";
+import { SCOPES, listTests } from "../scopes.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
 import { renderCommands } from "./reference/commands.ts";
 import { renderContracts } from "./reference/contracts.ts";
 import { callerList } from "./roles.ts";
-import { scopeTable } from "./scope.ts";
+import { renderScopes, scopeTable } from "./scope.ts";
 
 const PAGE = "docs/audit.md";
 const LIST = "docs/guarantees.txt";
@@ -68,11 +69,16 @@ function listOf(tests: readonly BearingTest[]): string {
   return `Written by \`npm run docs\`. One guarantee: sed -n '/^R3 /,/^$/p' ${LIST}\n\n${blocks.join("\n\n")}\n`;
 }
 
-/** A link to the file of quick tests in which most titles bear a guarantee's number. */
+/** A link to the file of quick tests, within the guarantee's scope, in which most titles bear its number. */
 function linkTests(id: string, tests: readonly BearingTest[]): string {
-  const quick = tests.filter(({ file, title }) => bears(title, id) && !isLong(file));
+  const inScope = SCOPES.filter(({ guarantees }) => guarantees?.test(id)).flatMap(listTests);
+  const quick = tests.filter(
+    ({ file, title }) => bears(title, id) && !isLong(file) && inScope.includes(file),
+  );
   const files = [...Map.groupBy(quick, ({ file }) => file)].sort(([, a], [, b]) => b.length - a.length);
-  const file = files[0]?.[0] ?? "";
+  const file = files[0]?.[0];
+  if (file === undefined)
+    throw fault(`No quick test bears ${id} within its scope: see scripts/tools/scopes.ts.`);
 
   return `[${basename(file)}](../${file})`;
 }
@@ -95,6 +101,7 @@ async function main({ check }: { readonly check: boolean }): Promise<void> {
     "docs/reference/parameters.md": renderParameters(),
     "docs/reference/metrics.md": renderMetrics(),
     "docs/reference/routes.md": renderRoutes(),
+    "docs/reference/scopes.md": renderScopes(),
     "docs/node-json.md": renderNodeKeys(),
   };
   for (const [page, block] of Object.entries(gasBlocks())) {

@@ -1,64 +1,21 @@
 import { globSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { isLong } from "../hardhat/test-files.ts";
+import { SCOPES, closureOf, listContracts, listTests } from "../scopes.ts";
+import type { Scope } from "../scopes.ts";
 import { pageTable } from "./block.ts";
+import { GUARANTEES } from "./guarantee-list.ts";
+import { renderPage } from "./reference/page.ts";
 
-/** Contracts below contracts/ that are deployed for one purpose. What they import belongs to the first scope that needs it. */
-const SCOPES: readonly (readonly [name: string, purpose: string, contracts: string, deployedBy: string])[] = [
-  [
-    "core",
-    "scores, the committee and its bonds, steward and guardian on Aave",
-    "{RiskOracle,Committee,ModelRegistry,MemberBonds,EquivocationCourt,SkillLedger,SampledSkillLedger,CollateralSteward,PauseGuardian,adapters/AaveV3{Collateral,Pause,LendingPause}*}",
-    "yes",
-  ],
-  ["caps", "caps that trail usage on Aave", "{TrailingCaps,adapters/AaveV3Cap*}", "with `caps`"],
-  ["deleverager", "repays a part of loans on Aave", "Deleverager", "with `deleverager`"],
-  ["executor", "a keeper's flash loans and sales", "KeeperExecutor", "by each keeper"],
-  [
-    "readers",
-    "history, facades, a record of models in shadow",
-    "{ScoreHistory,ShadowLedger,feeds/{Pool,Risk,Score}*}",
-    "yes",
-  ],
-  [
-    "governance",
-    "scores of proposals, the gated governor",
-    "{ProposalOracle,governance/!(*Canceller*|GuardianSeat),simulation/*}",
-    "with `governance`",
-  ],
-  [
-    "canceller",
-    "the gate for a DAO that keeps its own governor",
-    "governance/{*Canceller*,GuardianSeat}",
-    "with `canceller`",
-  ],
-  ["mirror", "the same scores on another chain", "{MirrorOracle,MirrorCommittee}", "`deployMirror`"],
-  [
-    "other protocols",
-    "steward, guardian and losses on Compound v3 and Morpho's vaults; guardian and caps on Compound v2; those and the steward on Venus; Safes and pausable contracts",
-    "{adapters,feeds}/*",
-    "on their protocol",
-  ],
-  ["liquidity", "fees, deposits, rewards, a treasury and cover that follow scores", "liquidity/*", "no"],
-  ["successors", "take the place of live hooks and deleveragers", "successors/*", "with `replaces`"],
-];
-
-const IMPORT = /from "(\.[^"]+)"/g;
 const read = (file: string): string => readFileSync(file, "utf8");
-
-/** The files themselves and all that they import, of ours. */
-function closureOf(files: readonly string[]): ReadonlySet<string> {
-  const found = new Set(files);
-  for (const file of found) {
-    for (const [, path = ""] of read(file).matchAll(IMPORT)) found.add(join(dirname(file), path));
-  }
-  return found;
-}
 
 /** Lines that hold more than a comment. */
 const linesOf = (file: string): number =>
   read(file)
     .split("\n")
     .filter((line) => line.trim() !== "" && !/^\s*(\/\/|\/\*|\*)/.test(line)).length;
+
+const countLines = (files: readonly string[]): string =>
+  files.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
 
 /** The least that scores a market and can stop it. */
 export const SMALLEST_FORK = [
@@ -75,20 +32,55 @@ export const smallestFork = (): readonly string[] =>
 
 /** What an auditor may leave out: lines by scope. Each line counts once, where it is needed first. */
 export function scopeTable(): string {
-  const counted = new Set<string>();
-  const rows = SCOPES.map(([name, purpose, contracts, deployedBy]) => {
-    const own = [...closureOf(globSync(`contracts/${contracts}.sol`))].filter((file) => !counted.has(file));
-    for (const file of own) counted.add(file);
-    const lines = own.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
-    return [name, purpose, lines, deployedBy];
+  const rows = SCOPES.filter(({ contracts }) => contracts !== undefined).map((scope) => {
+    const { name, purpose, deployedBy = "" } = scope;
+    return [`[${name}](reference/scopes.md#${name})`, purpose, countLines(listContracts(scope)), deployedBy];
   });
-  const rest = globSync("contracts/**/*.sol").filter(
-    (file) => !counted.has(file) && !file.startsWith("contracts/testing/"),
-  );
-  if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/tools/docs/scope.ts.`);
   const fork = smallestFork();
-  const lines = fork.reduce((sum, file) => sum + linesOf(file), 0).toLocaleString("en");
+  const lines = countLines(fork);
   return `${pageTable(["scope", "what it does", "lines", "deployed by default"], rows)}
 
 **The smallest useful fork** is ${SMALLEST_FORK.map((name) => `\`${name}\``).join(", ")}. With their imports, these are ${lines} lines in ${fork.length} files. These contracts can score a market and stop it.`;
+}
+
+const link = (file: string): string => `[${file}](../../${file})`;
+
+function renderScope(scope: Scope): readonly string[] {
+  const { name, purpose, guarantees } = scope;
+  const contracts = listContracts(scope);
+  const ids = Object.keys(GUARANTEES).filter((id) => guarantees?.test(id));
+
+  const head = [
+    `## ${name}`,
+    `Contents: ${purpose}. Its tests: \`npm test -- --scope ${name}\`.`,
+    ...(ids.length === 0 ? [] : [`[Guarantees](../audit.md#guarantees): ${ids.join(", ")}.`]),
+  ];
+  if (contracts.length === 0) return head;
+
+  return [
+    ...head,
+    pageTable(
+      ["source", "lines"],
+      [...contracts.map((file) => [link(file), linesOf(file)]), ["all", countLines(contracts)]],
+    ),
+    pageTable(
+      ["test", "kind"],
+      listTests(scope).map((file) => [link(file), isLong(file) ? "long" : "quick"]),
+    ),
+  ];
+}
+
+/** Throws for a contract, or a test of one, that is in no scope of contracts. */
+export function renderScopes(): string {
+  const audited = SCOPES.filter(({ contracts }) => contracts !== undefined);
+  const placed = new Set(audited.flatMap((scope) => [...listContracts(scope), ...listTests(scope)]));
+  const rest = globSync(["contracts/**/*.sol", "test/{contracts,invariant}/**/*.{test.ts,t.sol}"]).filter(
+    (file) => !placed.has(file) && !file.startsWith("contracts/testing/"),
+  );
+  if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/tools/scopes.ts.`);
+
+  return renderPage("Audit scopes", "scripts/tools/scopes.ts", [
+    "A source that several scopes import is listed under the first of them. Lines exclude comments and blank lines. `npm run test:long` takes `--scope` too.",
+    ...SCOPES.flatMap(renderScope),
+  ]);
 }

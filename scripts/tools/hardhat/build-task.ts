@@ -1,8 +1,12 @@
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
+import { compileFor } from "../../command-line/compile-for.ts";
 import { isCoverage } from "./coverage.ts";
 
 /** After Hardhat has built everything, the npm scripts and the commands that tests start need not look for changes. */
 const buildTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
+  // Some tests deploy from the ordinary build, which a run for coverage does not make.
+  if (isCoverage) compileFor("all");
+
   const result: unknown = await runSuper(given);
   const { files, noTests, noContracts } = given as {
     files: readonly string[];

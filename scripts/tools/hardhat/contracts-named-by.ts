@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, delimiter, dirname, join } from "node:path";
 import hre from "hardhat";
 import { isProof } from "./plugin.ts";
 
@@ -36,9 +36,15 @@ function withImports(entry: string, found = new Set<string>()): ReadonlySet<stri
   return found;
 }
 
-/** The contracts' files whose names a program has in quotes: what it deploys, and what it may call. */
+/**
+ * The contracts' files whose names a program has in quotes: what it deploys, and what it may call.
+ * @param entry one file, or several in the form of PATH
+ */
 export async function contractsNamedBy(entry: string): Promise<readonly string[]> {
-  const files = [...withImports(join(ROOT, entry))];
+  const found = new Set<string>();
+  for (const file of entry.split(delimiter)) withImports(join(ROOT, file), found);
+
+  const files = [...found];
   const names = new Set(
     files.flatMap((file) => [...readFileSync(file, "utf8").matchAll(NAME)].map(([, n]) => n)),
   );

@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import type { HardhatUserConfig } from "hardhat/config";
+import { SCOPES, listContracts } from "../scopes.ts";
 import { READS_OWN_BUILD } from "./test-files.ts";
 
 const FOLDER = ".breakwater/prove/coverage";
@@ -15,6 +16,14 @@ interface Compiler {
 type Config = Omit<HardhatUserConfig, "solidity"> & {
   readonly solidity: { readonly compilers: Compiler[]; readonly overrides: Record<string, Compiler> };
 };
+
+/** With `npm test -- --scope`, only that scope's lines are counted. */
+function listOutOfScope(): readonly string[] {
+  const chosen = process.env["BREAKWATER_TEST_SCOPE"];
+  if (chosen === undefined) return [];
+
+  return ["contracts/testing/**", ...SCOPES.filter(({ name }) => name !== chosen).flatMap(listContracts)];
+}
 
 /** The quickest that the compiler offers: the same lines run. */
 const quick = (compiler: Compiler): Compiler => ({
@@ -40,7 +49,7 @@ export const forCoverage = ({ solidity, ...config }: Config): HardhatUserConfig 
     cache: `${FOLDER}/cache`,
     tests: { solidity: "test/contracts" },
   },
-  coverage: { skipFiles: ["test/**", "docs/**"] },
+  coverage: { skipFiles: ["test/**", "docs/**", ...listOutOfScope()] },
   typechain: { dontOverrideCompile: true },
   test: {
     mocha: { ...config.test?.mocha, parallel: true, jobs: availableParallelism() },

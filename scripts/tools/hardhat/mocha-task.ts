@@ -4,7 +4,7 @@ import type { HardhatRuntimeEnvironment } from "hardhat/types/hre";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult, successfulResult } from "hardhat/utils/result";
 import Mocha from "mocha";
-import { compileFor } from "../../command-line/compile-for.ts";
+import { createReporter, wantsSummary } from "./summary.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {
@@ -21,8 +21,6 @@ const mochaTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
   const { coverage, gasStats, gasStatsJson } = hre.globalOptions;
   const all = mochaFiles(coverage ? "contracts" : "quick").map((file) => join(hre.config.paths.root, file));
   const files = testFiles.length === 0 ? all : testFiles.map((file) => resolve(file));
-  // Tests that deploy with the project's scripts read the ordinary build, which a run for coverage does not make.
-  if (coverage) compileFor("all");
   // Hardhat's own runner collects what these options print.
   if (coverage || gasStats || gasStatsJson !== undefined || options.grepExclude !== undefined)
     return (await runSuper({ ...given, testFiles: files })) as unknown;
@@ -40,6 +38,7 @@ async function runOnEveryCore(
   const mocha = new Mocha({
     ...config.test.mocha,
     ...(grep === undefined ? {} : { grep }),
+    ...(wantsSummary && { reporter: createReporter(files) }),
     bail,
     jobs: availableParallelism(),
     require: [join(import.meta.dirname, "mocha-hooks.ts")],
