@@ -1,9 +1,9 @@
 // What a stranger waits for after a clone, and what the keeper reads, at this commit beside another.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { measureKeeperReads } from "./fast-fall/measure.ts";
 import { median } from "./statistics.ts";
@@ -22,10 +22,14 @@ type Seconds = Readonly<Record<string, number>>;
 async function time<Mark extends string>(
   command: string,
   marks: Readonly<Record<Mark, RegExp>>,
-  { cwd, path }: { readonly cwd: string; readonly path: readonly string[] },
+  cwd: string,
 ): Promise<Record<Mark | "end", number>> {
   const kept = Object.entries(process.env).filter(([name]) => !ADDED.test(name));
-  const env = { ...Object.fromEntries(kept), PATH: path.join(delimiter), HARDHAT_DISABLE_TELEMETRY: "true" };
+  const env = {
+    ...Object.fromEntries(kept),
+    PATH: OWN_PATH.join(delimiter),
+    HARDHAT_DISABLE_TELEMETRY: "true",
+  };
   const begun = performance.now();
   const child = spawn(`(${command}) 2>&1`, { cwd, env, shell: true, stdio: ["ignore", "pipe", "inherit"] });
 
@@ -57,22 +61,30 @@ function clone(commit: string, folder: string): string {
   return folder;
 }
 
-/** `npm start` runs on the machine's own Node, and fetches another if that is too old. Hardhat needs the one that runs here. */
+/** Each command starts on the machine's own Node, and fetches another if that is too old. */
 async function measureCommit(commit: string, folder: string): Promise<Seconds> {
   const demo = await time(
     "npm start",
     { firstScore: /^The first report is accepted/, summary: /fees and penalties/ },
-    { cwd: clone(commit, folder), path: OWN_PATH },
+    clone(commit, folder),
   );
   const ofDemo = { startToSummarySeconds: demo.summary, startToFirstScoreSeconds: demo.firstScore };
   printSeconds(ofDemo);
 
+  // Without scopes, an auditor of the core has to wait for all tests.
+  const hasScopes = existsSync(join(folder, "scripts/tools/scopes.ts"));
+  const core = hasScopes ? await time("npm test -- --scope core", {}, clone(commit, folder)) : undefined;
+
   const tests = await time(
-    "npm ci && echo Installed && npx hardhat test",
-    { installed: /^Installed$/, compiled: /^Running Solidity tests/ },
-    { cwd: clone(commit, folder), path: [dirname(process.execPath), ...OWN_PATH] },
+    "npm test",
+    { installed: /^Compiling the contracts/, compiled: /^Running Solidity tests/ },
+    clone(commit, folder),
   );
-  const ofTests = { compilationSeconds: tests.compiled - tests.installed, installAndTestSeconds: tests.end };
+  const ofTests = {
+    compilationSeconds: tests.compiled - tests.installed,
+    installAndTestSeconds: tests.end,
+    installAndTestCoreSeconds: (core ?? tests).end,
+  };
   printSeconds(ofTests);
 
   return { ...ofDemo, ...ofTests };
