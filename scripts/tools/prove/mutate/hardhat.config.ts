@@ -1,5 +1,6 @@
 import type { HardhatUserConfig } from "hardhat/config";
 import { config } from "../../../../hardhat.config.ts";
+import { READS_OWN_BUILD } from "../../hardhat/test-files.ts";
 
 /**
  * The project's, for contracts that hold all their mutants: of any size, in blocks that stop a mutant that never ends,
@@ -12,7 +13,13 @@ export default {
   test: {
     ...config.test,
     solidity: {
-      profiles: { default: { fuzz: { runs: 48, seed: "0x2a" }, invariant: { runs: 8, depth: 50 } } },
+      profiles: {
+        default: {
+          fuzz: { runs: 48, seed: "0x2a" },
+          invariant: { runs: 8, depth: 50 },
+          fsPermissions: READS_OWN_BUILD,
+        },
+      },
     },
   },
   networks: {
