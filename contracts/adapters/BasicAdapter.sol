@@ -116,11 +116,11 @@ abstract contract BasicAdapter is ICollateralAdapter, IPauseAdapter {
     }
 
     /// @inheritdoc ICollateralAdapter
-    /// @dev An LTV that is also the liquidation threshold stays, because lowering it would make sound loans liquidatable.
+    /// @dev An LTV that equals the liquidation threshold stays: if both are one setting, a cut makes loans liquidatable.
     function adjustable(address target, address asset) public view returns (uint8) {
         Reading memory reading = _readListed(target, asset);
 
-        return reading.hasRole && reading.ltv < reading.threshold ? uint8(1 << uint8(Parameter.Ltv)) : 0;
+        return reading.hasRole && reading.ltv != reading.threshold ? uint8(1 << uint8(Parameter.Ltv)) : 0;
     }
 
     /// @inheritdoc ICollateralAdapter

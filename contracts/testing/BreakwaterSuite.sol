@@ -81,8 +81,11 @@ contract BreakwaterSuite {
         }
 
         if (pauseAdapter != NOBODY) {
-            IPauseAdapter adapter = IPauseAdapter(pauseAdapter);
-            IPauseGuardian(guardian).setPolicy(market, TestPolicies.forGuardian(adapter, target, asset));
+            IPauseGuardian.Policy memory policy = TestPolicies.forGuardian(IPauseAdapter(pauseAdapter), target, asset);
+
+            try IPauseGuardian(guardian).setPolicy(market, policy) {} catch (bytes memory cause) {
+                revert(string.concat("The guardian cannot stop the market: ", Skips.describe(cause)));
+            }
         }
     }
 
@@ -118,26 +121,23 @@ contract BreakwaterSuite {
         TestCommittee.submit(oracle, markets, isDegraded ? scoreBps | DEGRADED : scoreBps);
     }
 
-    /// @notice Calls the steward, and reverts with the name of the reason if it skips the market. It uses up `vm.recordLogs`.
-    function tighten(MarketId market) external {
+    /// @notice Calls the steward. If that skips the market, this logs the reason, and reverts with it unless nothing is due.
+    /// It uses up `vm.recordLogs`.
+    /// @return isTightened False if the score asks for nothing tighter (`AlreadyThere`).
+    function tighten(MarketId market) external returns (bool isTightened) {
         CHEATS.recordLogs();
         ICollateralSteward(steward).tighten(_toList(market));
 
-        (uint8 reason, string memory words) = Skips.find(steward, Skips.STEWARD_REASONS);
-        require(reason == 0, string.concat("The steward skipped the market: ", words));
+        return Skips.check(steward, "steward", Skips.STEWARD_REASONS, Skips.STEWARD_IDLE);
     }
 
-    /// @notice Calls the guardian, and reverts with the name of the reason if it skips the market. It uses up `vm.recordLogs`.
-    /// @return isRaised False if the round counts towards a rung that needs another round (`Dwelling`).
+    /// @notice Calls the guardian, and treats a skip as `tighten` does.
+    /// @return isRaised False if the round was counted, but no rung is due (`NoBreach`, `Dwelling`, `AlreadyThere`).
     function trigger(MarketId market) external returns (bool isRaised) {
         CHEATS.recordLogs();
         IPauseGuardian(guardian).trigger(_toList(market));
 
-        (uint8 reason, string memory words) = Skips.find(guardian, Skips.GUARDIAN_REASONS);
-        if (reason == uint8(IPauseGuardian.Reason.Dwelling)) return false;
-
-        require(reason == 0, string.concat("The guardian skipped the market: ", words));
-        return true;
+        return Skips.check(guardian, "guardian", Skips.GUARDIAN_REASONS, Skips.GUARDIAN_IDLE);
     }
 
     /// @dev The text of Hardhat's artifact of a contract. Override it if the package is elsewhere, or for your own build.

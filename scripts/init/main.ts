@@ -93,5 +93,6 @@ export function main({ folder, foundry }: Options): void {
   npm test
 
 Then put your own lender into contracts/, and adapt contracts/SimpleLenderAdapter.sol and test/SimpleLender.t.sol.
+If it is pinned to another version of Solidity, run npm install --save-dev --save-exact solc@VERSION.
 `);
 }

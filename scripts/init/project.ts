@@ -9,7 +9,7 @@ export const FORGE = { name: "@foundry-rs/forge", version: "1.7.1" };
 export const CONTRACTS_TARBALL = `vendor/breakwater-contracts-${readVersion()}.tgz`;
 
 const EXAMPLE = join(ROOT, "docs/example");
-const FOR_FOUNDRY = ["foundry.toml", "solc.cjs", "{contracts,test}/*.sol"];
+const FOR_FOUNDRY = ["foundry.toml", "*.cjs", "{contracts,test}/*.sol"];
 const FOR_HARDHAT = ["*.{js,ts}", "pearl.json", "{contracts,test}/*.{sol,ts}"];
 
 /** `keys*` are the folders of the tutorial's members. */
@@ -25,7 +25,7 @@ function describePackage(isFoundry: boolean): object {
 
   return {
     ...example,
-    scripts: { test: isFoundry ? "forge test --use ./solc.cjs" : "hardhat test" },
+    scripts: { test: isFoundry ? "node forge.cjs test -vv" : "hardhat test" },
     dependencies: { "@breakwater/contracts": `file:${CONTRACTS_TARBALL}` },
     devDependencies: isFoundry
       ? { [FORGE.name]: FORGE.version, solc: devDependencies.solc }

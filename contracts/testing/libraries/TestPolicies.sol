@@ -119,7 +119,7 @@ library TestPolicies {
         }
 
         require(values[0] == 0 || values[0] < values[1], "The steward needs a liquidation threshold above the LTV.");
-        revert("The adapter can move no LTV and no cap that is set: give it its role, and list the asset, first.");
+        revert("The adapter can move no LTV and no cap that is set: check its role, and its value of 100 %.");
     }
 
     /// @dev By `Parameter`.

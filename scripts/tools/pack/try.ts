@@ -58,7 +58,7 @@ function develop(folder: string, contracts: string): void {
   const developer = installExample(folder, "developer", contracts, ...tools);
   developer.write({ "client.ts": CLIENT });
   developer.run("Test with Hardhat", "hardhat", "test");
-  developer.run("Test with Foundry", "forge", "test", "--use", "./solc.cjs");
+  developer.run("Test with Foundry", "./forge.cjs", "test");
   developer.run("Check the client's types", "tsc", ...STRICT, "client.ts");
 }
 

@@ -98,6 +98,14 @@ describe("BasicAdapter", () => {
       .withArgs(asset, 0);
   });
 
+  it("lowers an LTV that somebody has set above the threshold", async () => {
+    const { adapter, lender, target, asset, change } = await deployWorld(100n);
+    await change({ ltv: 85n });
+
+    await adapter.write(target, asset, withLtv(70_00n), 0);
+    expect((await lender.read(asset)).ltv).to.equal(70n);
+  });
+
   it("keeps a fraction of a basis point until the LTV really changes", async () => {
     const { adapter, lender, target, asset, change } = await deployWorld(WAD);
     await change({ ltv: (2n * WAD) / 3n });

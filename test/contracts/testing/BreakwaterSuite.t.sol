@@ -38,12 +38,12 @@ contract BreakwaterSuiteTest {
 
         for (uint16 band = 0; band < 3; ++band) {
             _suite.report(_market, 20_00 * (band + 1));
-            _suite.tighten(_market);
+            require(_suite.tighten(_market) && !_suite.tighten(_market), "one call is enough");
             require(_lender.read(GOLD).ltv == [76, 72, 64][band], "the band's target");
         }
     }
 
-    function test_PausesInTheSecondRound() external {
+    function test_PausesInTheSecondRound() public {
         _suite.report(_market, 90_00);
         require(!_suite.trigger(_market) && !_lender.read(GOLD).isStopped, "open after one");
 
@@ -51,13 +51,50 @@ contract BreakwaterSuiteTest {
         require(_suite.trigger(_market) && _lender.read(GOLD).isStopped, "stopped after two");
     }
 
+    function test_CountsACalmRound_SoThatAReopenedMarketPausesAgain() external {
+        test_PausesInTheSecondRound();
+        _lender.set(GOLD, BasicAdapter.Reading(80, 85, true, false, true));
+
+        _suite.report(_market, 0);
+        require(!_suite.trigger(_market), "calm");
+
+        test_PausesInTheSecondRound();
+    }
+
+    function test_RevertWhen_TheHooksAreSwapped() external {
+        RatioLenderAdapter swapped = new RatioLenderAdapter(
+            address(_lender),
+            _suite.guardian(),
+            _suite.steward(),
+            100,
+            Rung.Pause
+        );
+        _lender.set(SILVER, BasicAdapter.Reading(80, 85, true, false, true));
+
+        _expectRefusal(
+            abi.encodeWithSignature("guard(address,address,address)", swapped, _lender, SILVER),
+            "The guardian cannot stop the market: OnlyGuardian: give the adapter suite.guardian()."
+        );
+    }
+
     function test_NamesWhyAHookSkips() external {
         bytes memory tighten = abi.encodeCall(_suite.tighten, (_market));
         _expectRefusal(tighten, "The steward skipped the market: ScoreUnknown");
+        _expectRefusal(abi.encodeCall(_suite.trigger, (_market)), "The guardian skipped the market: ScoreUnknown");
 
         _suite.report(_market, 89_99);
-        _expectRefusal(abi.encodeCall(_suite.trigger, (_market)), "The guardian skipped the market: NoBreach");
+        require(!_suite.trigger(_market), "nothing is due");
+        string memory logged = abi.decode(CHEATS.getRecordedLogs()[0].data, (string));
+        require(keccak256(bytes(logged)) == keccak256("The guardian skipped the market: NoBreach"), logged);
 
+        _lender.set(GOLD, BasicAdapter.Reading(80, 85, true, false, false));
+        _expectRefusal(
+            tighten,
+            "The steward skipped the market: AdapterFailed, which reverted with "
+            "NotAdjustable: the adapter has lost its role, or the LTV equals the threshold."
+        );
+
+        _lender.set(GOLD, BasicAdapter.Reading(80, 85, true, false, true));
         _lender.lock();
         _expectRefusal(tighten, "The steward skipped the market: AdapterFailed, which reverted with locked");
     }
@@ -85,7 +122,7 @@ contract BreakwaterSuiteTest {
         _lender.set(SILVER, BasicAdapter.Reading(80, 85, true, false, false));
         _expectRefusal(
             guard,
-            "The adapter can move no LTV and no cap that is set: give it its role, and list the asset, first."
+            "The adapter can move no LTV and no cap that is set: check its role, and its value of 100 %."
         );
     }
 

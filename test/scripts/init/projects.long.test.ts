@@ -45,7 +45,7 @@ describe("The projects of init, outside the repository", function () {
       .and.contain("3 tests passed, 0 failed");
 
     project.write({ "foundry.toml": `${project.read("foundry.toml")}evm_version = "shanghai"\n` });
-    expect(project.run("Test", "bash", "-c", "npm test || true")).to.contain("needs the EVM version Cancun");
+    expect(project.run("Test", "bash", "-c", "! npm test")).to.contain("needs the EVM version Cancun");
   });
 
   it("passes under Hardhat from the package, also with a lender that is pinned to Solidity 0.8.26", async () => {
@@ -61,15 +61,15 @@ describe("The projects of init, outside the repository", function () {
     const project = install("hardhat");
     expect(project.run("Test", "npm", "test")).to.contain("27 passing (3 solidity, 24 mocha)");
 
-    const config = project.read("hardhat.config.ts").replace("0.8.37", "0.8.26");
     pinCompiler(project, "0.8.26");
-    project.write({ "hardhat.config.ts": config });
     expect(project.run("Test", "npm", "test"))
       .to.contain("solc 0.8.26")
       .and.contain("27 passing");
 
-    project.write({ "hardhat.config.ts": config.replace("testing/artifacts", "abi") });
-    expect(project.run("Test", "bash", "-c", "hardhat test solidity || true")).to.contain(
+    project.write({
+      "hardhat.config.ts": project.read("hardhat.config.ts").replace("testing/artifacts", "abi"),
+    });
+    expect(project.run("Test", "bash", "-c", "! hardhat test solidity")).to.contain(
       "let tests read that folder",
     );
   });

@@ -48,9 +48,7 @@ describe("The example of docs/your-own-market.md, outside the repository and on 
   });
 
   it("passes under forge", () => {
-    expect(project.run("Test", "forge", "test", "--use", "./solc.cjs")).to.contain(
-      "3 tests passed, 0 failed",
-    );
+    expect(project.run("Test", "./forge.cjs", "test")).to.contain("3 tests passed, 0 failed");
   });
 
   it("deploys with timelock and bonds through the package breakwater, which finds the project's own adapter", () => {

@@ -22,6 +22,7 @@ describe("A Foundry project with this repository in lib/", () => {
       const project = new Project(folder, "project", {
         ...Object.fromEntries(installed.map((file) => [`lib/breakwater/${file}`, read(file)])),
         "foundry.toml": settings,
+        "forge.cjs": read("docs/example/forge.cjs"),
         "solc.cjs": read("docs/example/solc.cjs"),
         "src/All.sol": `pragma solidity 0.8.37;\n${imports.join("")}`,
         "src/BorrowLimit.sol": read("docs/example/contracts/BorrowLimit.sol"),
@@ -32,12 +33,8 @@ describe("A Foundry project with this repository in lib/", () => {
       });
       project.run("Install", "npm", ...INSTALL, ...packages.split(" "), FORGE, "solc@0.8.37");
       // With --sizes forge fails for a contract above the limit.
-      expect(project.run("Build", "forge", "build", "--sizes", "--use", "./solc.cjs")).to.match(
-        /\| RiskOracle +\|/,
-      );
-      expect(project.run("Test", "forge", "test", "--use", "./solc.cjs")).to.contain(
-        "2 tests passed, 0 failed",
-      );
+      expect(project.run("Build", "./forge.cjs", "build", "--sizes")).to.match(/\| RiskOracle +\|/);
+      expect(project.run("Test", "./forge.cjs", "test")).to.contain("2 tests passed, 0 failed");
     } finally {
       rmSync(folder, { recursive: true });
     }
