@@ -26,8 +26,10 @@ export const SCOPES: readonly Scope[] = [
       "{contracts,invariant}/{RiskOracle,Committee,ModelRegistry,MemberBonds,EquivocationCourt,*SkillLedger,*Steward,PauseGuardian}",
       "contracts/{Ballot,BoundedCall,BrierLoss,CodeStore,Feed,MarketSet,NaiveRiskOracle,PackedScore,ParameterBundle}",
       "contracts/{ReportParts,ScoreBands,ScoreVector,SpendingLog,Weight,imports}",
-      "contracts/adapters/{AaveV3,*Properties}",
+      "contracts/adapters/AaveV3",
       "integration/{hooksOnAave,stewardOnAave,fights.steward,guardianFights,adversary,compromise,oneWay,wholeCore}",
+      "integration/{sampledLedger,otherAdmins,olderAave}",
+      "symbolic/Facts",
     ],
     guarantees: /^[RHGC]/,
   },
@@ -36,7 +38,7 @@ export const SCOPES: readonly Scope[] = [
     purpose: "caps that trail usage on Aave",
     contracts: "{TrailingCaps,adapters/AaveV3Cap*}",
     deployedBy: "with `caps`",
-    tests: ["*/TrailingCaps"],
+    tests: ["*/[Tt]railingCaps"],
     guarantees: /^T/,
   },
   {
@@ -44,7 +46,7 @@ export const SCOPES: readonly Scope[] = [
     purpose: "repays a part of loans on Aave",
     contracts: "Deleverager",
     deployedBy: "with `deleverager`",
-    tests: ["*/Deleverager"],
+    tests: ["*/[Dd]eleverager", "*/ScoreReader"],
     guarantees: /^D/,
   },
   {
@@ -63,6 +65,7 @@ export const SCOPES: readonly Scope[] = [
     tests: [
       "*/{ScoreHistory,ShadowLedger,LossFeed,PoolLossFeed,RiskParameterFeed,ScoreFeed,ScoreValues,Readers}",
     ],
+    guarantees: /^P7$/,
   },
   {
     name: "governance",
@@ -111,7 +114,7 @@ export const SCOPES: readonly Scope[] = [
       "contracts/**/{Comet,Compound,Venus,*Morpho,Pausable,*Properties,switchConsequences,vaultWithdrawals}",
       "integration/{hooksOn{Comet,MetaMorpho},pausables}",
     ],
-    guarantees: /^M[1-47]$/,
+    guarantees: /^M[1-57]$/,
   },
   {
     name: "liquidity",
@@ -120,7 +123,7 @@ export const SCOPES: readonly Scope[] = [
     deployedBy: "no",
     tests: [
       "*/{*IncentiveGate,CoverPool,EdgeRows,Premium,ScoreFee.,ScoreFeeHook,ScoreGate,ScoreReader,StakingRewardsGate,Treasury}",
-      "integration/{coverFights,gatedVault,treasuryFights}",
+      "integration/{coverFights,gatedVault,treasury}",
     ],
   },
   {
@@ -128,7 +131,7 @@ export const SCOPES: readonly Scope[] = [
     purpose: "take the place of live hooks and deleveragers",
     contracts: "successors/*",
     deployedBy: "with `replaces`",
-    tests: ["*/Successor"],
+    tests: ["*/Successor", "integration/replace{Contracts,OnProtocols}"],
     guarantees: /^U/,
   },
   {

@@ -83,7 +83,11 @@ async function main({ long, data, scope, list, args }: ReturnType<typeof command
   const isCoverage = options.includes("--coverage");
   // Long tests start commands, which must not compile side by side.
   if (!isCoverage)
-    compileFor(chosen.length === 0 || (long && chosen.length > 1) ? "all" : chosen.join(delimiter));
+    compileFor(
+      chosen.length === 0 || (long && chosen.length > 1)
+        ? "all"
+        : ((long ? undefined : scope) ?? chosen.join(delimiter)),
+    );
   const isCompiled = !isCoverage && solidityTests(files) === solidityTests([]);
   process.exitCode = runTask("test", [...options, ...(isCompiled ? ["--no-compile"] : []), ...files]);
 }

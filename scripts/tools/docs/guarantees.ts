@@ -69,13 +69,18 @@ function listOf(tests: readonly BearingTest[]): string {
   return `Written by \`npm run docs\`. One guarantee: sed -n '/^R3 /,/^$/p' ${LIST}\n\n${blocks.join("\n\n")}\n`;
 }
 
+/** These run whole contracts, where a test in Solidity often runs one library. */
+const isMocha = (file: string): boolean => file.endsWith(".ts");
+
 /** A link to the file of quick tests, within the guarantee's scope, in which most titles bear its number. */
 function linkTests(id: string, tests: readonly BearingTest[]): string {
   const inScope = SCOPES.filter(({ guarantees }) => guarantees?.test(id)).flatMap(listTests);
   const quick = tests.filter(
     ({ file, title }) => bears(title, id) && !isLong(file) && inScope.includes(file),
   );
-  const files = [...Map.groupBy(quick, ({ file }) => file)].sort(([, a], [, b]) => b.length - a.length);
+  const files = [...Map.groupBy(quick, ({ file }) => file)].sort(
+    ([fileA, a], [fileB, b]) => b.length - a.length || Number(isMocha(fileB)) - Number(isMocha(fileA)),
+  );
   const file = files[0]?.[0];
   if (file === undefined)
     throw fault(`No quick test bears ${id} within its scope: see scripts/tools/scopes.ts.`);

@@ -80,7 +80,7 @@ export function renderScopes(): string {
   if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/tools/scopes.ts.`);
 
   return renderPage("Audit scopes", "scripts/tools/scopes.ts", [
-    "A source that several scopes import is listed under the first of them. Lines exclude comments and blank lines. `npm run test:long` takes `--scope` too.",
+    "A source that several scopes import is listed under the first of them. A guarantee is listed where it is enforced, but those of the hooks (H, G, T) also depend on the adapter in use. Lines exclude comments and blank lines. `npm run test:long` takes `--scope` too.",
     ...SCOPES.flatMap(renderScope),
   ]);
 }

@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, delimiter, dirname, join } from "node:path";
 import hre from "hardhat";
+import { SCOPES, listTests } from "../scopes.ts";
 import { isProof } from "./plugin.ts";
+import { isLong } from "./test-files.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..", "..");
 const IMPORT = /(?:from |import |import\()"((?:\.|@breakwater\/)[^"]+)"/g;
@@ -13,10 +15,11 @@ const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer";
 
 /**
  * The deployment's code names every contract that it can deploy. These are the ones that a program never asks it for. CI
- * runs `npm start` before it compiles anything else, so it fails if that run needs one of them.
+ * runs `npm start` and then the core's tests before it compiles anything else, so it fails if they need one of them.
  */
 const NOT_DEPLOYED: Readonly<Record<string, RegExp>> = {
   "scripts/demo/crisis.ts": new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS}|SkillLedger)$`),
+  core: new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS}|Success.*)$`),
 };
 
 /** Few runs of a command replace a contract, so scripts/deploy/replaced.ts has the successors compiled when one does. */
@@ -38,11 +41,15 @@ function withImports(entry: string, found = new Set<string>()): ReadonlySet<stri
 
 /**
  * The contracts' files whose names a program has in quotes: what it deploys, and what it may call.
- * @param entry one file, or several in the form of PATH
+ * @param entry one file, several in the form of PATH, or the name of a scope for its quick tests
  */
 export async function contractsNamedBy(entry: string): Promise<readonly string[]> {
+  const scope = SCOPES.find(({ name }) => name === entry);
+  const entries =
+    scope === undefined ? entry.split(delimiter) : listTests(scope).filter((file) => !isLong(file));
+
   const found = new Set<string>();
-  for (const file of entry.split(delimiter)) withImports(join(ROOT, file), found);
+  for (const file of entries) withImports(join(ROOT, file), found);
 
   const files = [...found];
   const names = new Set(

@@ -63,7 +63,7 @@ export const runSolidityTests: TaskOverrideActionFunction = async (given, _hre, 
 
   console.log("Running Solidity tests");
   const write = process.stdout.write.bind(process.stdout);
-  process.stdout.write = (_text, ...rest: unknown[]) => write("", ...(rest as []));
+  process.stdout.write = (_text, ...rest: unknown[]) => write(Buffer.alloc(0), ...(rest as []));
 
   const result = (await runSuper(given).finally(() => {
     process.stdout.write = write;

@@ -1,5 +1,4 @@
 import { network } from "hardhat";
-import { aaveCollateralWorld } from "../../fixtures/adapters/aaveWorld.ts";
 import { cometCollateralWorld } from "../../fixtures/adapters/cometWorld.ts";
 import { metaMorphoCollateralWorld } from "../../fixtures/adapters/metaMorphoWorld.ts";
 import { vaultV2CollateralWorld } from "../../fixtures/adapters/vaultV2World.ts";
@@ -7,7 +6,6 @@ import type { Build, CollateralWorld } from "../../../contracts/testing/worlds.t
 import { testCollateralAdapter } from "../../../contracts/testing/collateralAdapter.ts";
 
 const WORLDS: Readonly<Record<string, Build<CollateralWorld>>> = {
-  "AaveV3CollateralAdapter on Aave v3.6": aaveCollateralWorld,
   "CometV3CollateralAdapter on a Compound v3 double": cometCollateralWorld,
   "MetaMorphoVaultAdapter on Morpho Blue": (on) => metaMorphoCollateralWorld(on),
   "MetaMorphoAdapter on Morpho Blue": (on) => metaMorphoCollateralWorld(on, "market"),

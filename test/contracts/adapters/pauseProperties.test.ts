@@ -1,5 +1,4 @@
 import { network } from "hardhat";
-import { aavePauseWorld } from "../../fixtures/adapters/aaveWorld.ts";
 import { cometPauseWorld, cometSharedPauseWorld } from "../../fixtures/adapters/cometWorld.ts";
 import { metaMorphoPauseWorld } from "../../fixtures/adapters/metaMorphoWorld.ts";
 import { pausableWorld, safeWorld, timedWorld } from "../../fixtures/adapters/pausableWorlds.ts";
@@ -8,11 +7,10 @@ import type { Build, PauseWorld } from "../../../contracts/testing/worlds.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
 import { testPauseAdapter } from "../../../contracts/testing/pauseAdapter.ts";
 
-const { borrowOff, ltvZero, freeze, pause } = RUNG;
+const { borrowOff, freeze, pause } = RUNG;
 
 /** Each lending protocol, and the rungs that it has. */
 const LENDING: readonly (readonly [string, Build<PauseWorld>, readonly bigint[]])[] = [
-  ["AaveV3PauseAdapter on Aave v3.6", aavePauseWorld, [borrowOff, ltvZero, freeze, pause]],
   ["CometV3PauseAdapter on a Compound v3 double", cometPauseWorld, [freeze, pause]],
   [
     "CometV3SharedPauseAdapter on a double of the next Compound v3",
