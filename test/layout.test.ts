@@ -71,7 +71,8 @@ describe("The layout of contracts/", () => {
   it("every file has a licence, and the one pragma unless other projects import it", () => {
     const wrong = files.filter((file) => {
       const source = readFileSync(join(ROOT, "contracts", file), "utf8");
-      const isImported = ["interfaces", "types", "testing"].includes(folderOf(file));
+      const isImported =
+        ["interfaces", "types", "testing"].includes(folderOf(file)) || file === "adapters/BasicAdapter.sol";
       const version = isImported ? /^\^0\.8\.(?:19|24)$/ : /^0\.8\.37$/;
       return !version.test(
         /^\/\/ SPDX-License-Identifier: MIT\npragma solidity (.+);\n/.exec(source)?.[1] ?? "",

@@ -1,0 +1,44 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { ROOT } from "../../../scripts/tools/pack/sources.ts";
+
+const FILES = {
+  "package.json": '{ "name": "sample", "version": "1.0.0", "type": "module" }',
+  "hardhat.config.ts": `import { config } from ${JSON.stringify(join(ROOT, "hardhat.config.ts"))};
+export default {
+  plugins: config.plugins,
+  tasks: config.tasks.filter(({ id }) => id[0] === "test"),
+  solidity: { compilers: config.solidity.compilers.slice(0, 1) },
+};`,
+  "test/Sample.t.sol": `pragma solidity 0.8.37;
+contract SampleTest {
+    function test_Quiet() external {}
+    function test_Broken() external pure { revert("a reason in Solidity"); }
+}`,
+  "test/sample.test.ts": `it("is Quiet", () => {});
+it.skip("is left out", () => {});
+it("is broken", () => { throw new Error("a reason in Mocha"); });`,
+};
+
+describe("The summary of npm test", () => {
+  it("gives the reason of each failure, only counts the other tests, and fails", () => {
+    const cwd = mkdtempSync(join(tmpdir(), "breakwater-summary-"));
+    mkdirSync(join(cwd, "test"));
+    symlinkSync(join(ROOT, "node_modules"), join(cwd, "node_modules"));
+    for (const [file, text] of Object.entries(FILES)) writeFileSync(join(cwd, file), text);
+
+    const env = { PATH: process.env["PATH"], CI: "true", NO_COLOR: "1", BREAKWATER_TEST_SUMMARY: "true" };
+    const args = ["node_modules/.bin/hardhat", "test", "test/Sample.t.sol", "test/sample.test.ts"];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
+    rmSync(cwd, { recursive: true });
+
+    expect(stdout, stderr).to.contain("a reason in Solidity").and.contain("a reason in Mocha");
+    expect(stdout)
+      .to.match(/rest\W+2\W+2\W+1/)
+      .and.not.contain("Quiet");
+    expect(status).to.equal(1);
+  });
+});
