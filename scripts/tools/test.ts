@@ -12,8 +12,8 @@ import { SCOPES, listTests } from "./scopes.ts";
 const ROOT = join(import.meta.dirname, "../..");
 const TEST = /\.(?:test\.ts|t\.sol)$/;
 
-/** With these, Hardhat's own runner and reporter are used. */
-const LISTING_OPTION = /^-(?:v+$|-(?:coverage|gas-stats|grep-exclude|snapshot|verbosity))/;
+/** With these, every test is named. Most of them need Hardhat's own runner and reporter. */
+const LISTING_OPTION = /^-(?:v+$|-(?:coverage|gas-stats|grep|snapshot|verbosity))/;
 
 const isLong = process.argv[2] === "--long";
 
@@ -43,6 +43,12 @@ named are run alone, and only what they deploy is compiled. Any other option goe
   read: (values, args) => {
     if (values.scope !== undefined && args.some((arg) => TEST.test(arg)))
       throw new UsageError("Name either --scope or files");
+
+    const hasNoContracts = SCOPES.some(
+      ({ name, contracts }) => name === values.scope && contracts === undefined,
+    );
+    if (hasNoContracts && args.includes("--coverage"))
+      throw new UsageError("--coverage needs a scope of contracts, such as core");
 
     return { ...values, args };
   },
@@ -82,11 +88,10 @@ async function main({ long, data, scope, list, args }: ReturnType<typeof command
   // Contracts that report their lines are built apart, by Hardhat itself.
   const isCoverage = options.includes("--coverage");
   // Long tests start commands, which must not compile side by side.
+  const hasSeveralLong = chosen.length > 1 && longFiles().some((file) => chosen.includes(file));
   if (!isCoverage)
     compileFor(
-      chosen.length === 0 || (long && chosen.length > 1)
-        ? "all"
-        : ((long ? undefined : scope) ?? chosen.join(delimiter)),
+      chosen.length === 0 || hasSeveralLong ? "all" : ((long ? undefined : scope) ?? chosen.join(delimiter)),
     );
   const isCompiled = !isCoverage && solidityTests(files) === solidityTests([]);
   process.exitCode = runTask("test", [...options, ...(isCompiled ? ["--no-compile"] : []), ...files]);

@@ -53,6 +53,11 @@ export const createReporter = (files: readonly string[]): Mocha.ReporterConstruc
       runner.once("end", () => {
         clearInterval(timer);
         Mocha.reporters.Base.list(this.failures);
+
+        // A worker's crash can be reported after the end.
+        runner.on("fail", (_test, error: unknown) => {
+          console.log(error);
+        });
       });
     }
   };
