@@ -73,6 +73,15 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
     return round;
   };
 
+  /** Nodes look only at witnessed rounds, and after the jump of the clock it is too late to witness the last one. */
+  async function passSettlingTime(): Promise<void> {
+    await eventually("the last round is witnessed", () =>
+      nodes.map(statusOf).every(({ keeping, lastRound }) => keeping.round === lastRound?.round),
+    );
+
+    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600 + 1);
+  }
+
   async function startNodes(): Promise<void> {
     const hub = createMemoryHub({ clock: systemClock });
     const config = { timing: TIMING, ledger: { address: await chain.ledger.getAddress(), stageMs: 500 } };
@@ -168,7 +177,7 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
 
   it("gives no figure of a ledger that it does not keep, and says that nobody does", async () => {
     expect(await query('{__name__=~"breakwater_ledger_.*"}')).to.deep.equal([]);
-    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600 + 1);
+    await passSettlingTime();
     await playRound();
     await shows('ALERTS{alertname="BreakwaterLedgerUnkept"}');
     expect(nodes.map((_, member) => adviceOf(member, "keeper")).join()).to.match(
@@ -183,7 +192,7 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
     const [{ observedAt }] = await oracle.score(marketIds[0]!);
     const [startRoundId] = await feeds[0]!.latestRoundData();
 
-    await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600 + 1);
+    await passSettlingTime();
     await playRound();
     await eventually(
       "the round is missed",
