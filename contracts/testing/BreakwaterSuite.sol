@@ -35,11 +35,11 @@ contract BreakwaterSuite {
     address private constant NOBODY = address(0);
     string private constant ARTIFACTS = "node_modules/@breakwater/contracts/testing/artifacts/";
 
-    IRiskOracle public oracle;
+    IRiskOracle public immutable oracle;
     /// @notice An `ICollateralSteward`. Your adapter's constructor needs its address.
-    address public steward;
+    address public immutable steward;
     /// @notice An `IPauseGuardian`. Your adapter's constructor needs its address.
-    address public guardian;
+    address public immutable guardian;
 
     /// @dev Create it before your lender, because it may move the clock forward.
     constructor() {

@@ -11,6 +11,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     everywhere: "Names of parameters and returned values in an interface: nothing is computed there.",
   },
   assembly: {
+    "Compiled._create": "Solidity cannot deploy code that was read from a file. It runs only in tests.",
     "GovernorRehearsal._stopIfStatic": "Reverts with bytes that it has just put together.",
     "CompoundV2Market.tryRead":
       "Copies one word of a getter's answer, so that a broken market cannot use up its caller's gas.",
@@ -67,6 +68,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
+    "TestCommittee.submit": "It tests one bit of a mask.",
     "CancellerRules._requireShort": "Compares a risk class, an enumeration.",
     "CompoundV2Interest.totalsOf": "Asks whether the market has accrued in this very block.",
     "CompoundV2Market.assetOf":
@@ -110,6 +112,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Interfaces and types, which other projects import from 0.8.19 on; whatever is deployed is built with 0.8.37.",
   },
   "naming-convention": {
+    "Skips.log": "Foundry and Hardhat print the event of this name.",
     "IVenusComptroller._setActionsPaused, IVenusComptroller._setMarketBorrowCaps, IVenusComptroller._setMarketSupplyCaps":
       "Venus's own names.",
     "IComptroller._setBorrowPaused, IComptroller._setMintPaused, IComptroller._setTransferPaused, IComptroller._setSeizePaused, IComptroller._setMarketBorrowCaps, IComptroller._setMarketSupplyCaps, CompoundV2CapAdapter._setMarketBorrowCaps, CompoundV2CapAdapter._setMarketSupplyCaps":
@@ -124,17 +127,20 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     permissions: "False is what is meant of every permission that is not named.",
     "old, whole":
       "Zero is what is meant: a market without a policy has no rules, and every element is set before it is read.",
-    "box, none, fresh, window": "Starts as zeros on purpose and is filled field by field, or means none.",
+    "bands, box, none, fresh, window":
+      "Starts as zeros on purpose and is filled field by field, or means none.",
   },
   "weak-prng": {
     "SkillLedger.closeEpoch": "No chance is drawn: the remainder says how far the present round has come.",
   },
   "unimplemented-functions": {
+    BasicAdapter: "It is abstract: the lender's developer writes these three functions.",
     TreasuryRebalancer: "A public mapping is the getter that the interface asks for.",
     "PoolLossFeed, CometLossFeed, MorphoVaultV2LossFeed":
       "Each has its `_takeStock`, which the detector overlooks.",
   },
   "missing-inheritance": {
+    RiskOracle: "`IMarketList` lets a test call the oracle without compiling it.",
     MockRiskOracle: "It answers `committee` for the hooks, and implements only part of a committee.",
     RiskGatedGovernor:
       "`ITimelockGovernor` lists what the canceller reads of any OpenZeppelin governor, so ours has it too.",
@@ -145,6 +151,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "BreakwaterSuite.list": "It reads the markets of its own oracle, and runs only in tests.",
     "SampledSkillLedger.seedFeed":
       "It asks the oracle, which lists 64 markets at most, and usually stops at the first.",
     "SuccessorCaps._copyAdaptiveRoom, SuccessorCaps._takeOverMarket, SuccessorDeleverager.constructor, SuccessorDeleverager._takeOverAsset, SuccessorDeleverager._readFormerRecord, SuccessorGuardian._readFormerPolicy, SuccessorGuardian._readFormerState, SuccessorGuardian._takeOverMarket, SuccessorSteward._takeOverMarket, SuccessorVaultV2Adapter._copyLowering, SuccessorVaultV2Adapter.copyLowerings":
@@ -192,6 +199,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
   "reentrancy-events": {
+    "Skips.check": "The call goes to the test runner's cheat codes.",
     "RiskCanceller.cancel": "The DAO's governor queues the proposal first, and all checks follow that call.",
     "Deleverager._switchOff": "The event follows the pool's change; both ways here are `nonReentrant`.",
     "KeeperExecutor.executeOrder, KeeperExecutor._try":
