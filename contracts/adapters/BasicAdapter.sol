@@ -134,7 +134,9 @@ abstract contract BasicAdapter is ICollateralAdapter, IPauseAdapter {
             supplyCap: UNLIMITED,
             borrowCap: UNLIMITED
         });
-        state.held = reading.isStopped || state.parameters.ltvBps == 0;
+
+        // With only borrowing off, the LTV still limits withdrawals, so the steward goes on.
+        state.held = (reading.isStopped && _rung != Rung.BorrowOff) || state.parameters.ltvBps == 0;
     }
 
     /// @inheritdoc IPauseAdapter

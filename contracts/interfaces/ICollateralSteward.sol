@@ -246,9 +246,8 @@ interface ICollateralSteward {
         uint64 executableAt,
         uint64 expiresAt
     );
-    /// @notice Emitted when a queued loosening is dropped. After a tightening, an expiry or a new policy, `canceller`
-    /// is the steward itself. Otherwise it is the account whose call cancelled the loosening, disabled the policy, or
-    /// made the steward adopt an outside value.
+    /// @notice Emitted when a queued loosening is dropped. `canceller` is the caller of `cancelLoosening`, `disable` or
+    /// `adopt`. In every other case, such as a tightening, an expiry or a new policy, it is the steward itself.
     event LooseningCancelled(MarketId indexed marketId, Parameter indexed parameter, address indexed canceller);
     /// @notice Emitted when a queued loosening is executed and raises a parameter in the protocol. `from` and `to` are
     /// in bps for a ratio, and in the asset's base units for a cap.

@@ -101,8 +101,8 @@ contract BreakwaterSuite {
             subject: bytes32(uint256(uint160(asset))),
             threshold: Bps.wrap(5_00),
             horizon: Duration.wrap(1 days),
-            // Only the ledger reads it.
-            referenceFeed: asset
+            // Only the ledger reads it, but it must not be zero.
+            referenceFeed: address(this)
         });
         IMarketList(address(oracle)).configureMarkets(markets);
 

@@ -16,17 +16,11 @@ const withLtv = (ltvBps: bigint): Parameters => ({
   borrowCap: UNLIMITED,
 });
 
-async function deployWorld(one: bigint) {
+async function deployWorld(one: bigint, rung: bigint = RUNG.pause) {
   const [steward, stranger, token] = await ethers.getSigners();
   const asset = token!.address;
   const lender = await ethers.deployContract("RatioLender");
-  const adapter = await ethers.deployContract("RatioLenderAdapter", [
-    lender,
-    steward!,
-    steward!,
-    one,
-    RUNG.pause,
-  ]);
+  const adapter = await ethers.deployContract("RatioLenderAdapter", [lender, steward!, steward!, one, rung]);
 
   const open = {
     ltv: (75n * one) / 100n,
@@ -88,6 +82,20 @@ describe("BasicAdapter", () => {
     await adapter.raise(target, asset, RUNG.pause);
     expect(await adapter.rungOf(target, asset)).to.equal(RUNG.pause);
   });
+
+  for (const [name, rung] of Object.entries(RUNG).slice(1)) {
+    const isHeld = rung !== RUNG.borrowOff;
+
+    it(`H6 ${isHeld ? "leaves" : "still lowers"} the LTV of a market whose switch is ${name}`, async () => {
+      const { adapter, lender, target, asset } = await deployWorld(100n, rung);
+      await adapter.raise(target, asset, rung);
+
+      const lowering = adapter.write(target, asset, withLtv(70_00n), 0);
+      await (isHeld ? expect(lowering).to.be.revertedWithCustomError(adapter, "MarketHeld") : lowering);
+
+      expect((await lender.read(asset)).ltv).to.equal(isHeld ? 75n : 70n);
+    });
+  }
 
   it("H7 never lowers an LTV that is also the liquidation threshold", async () => {
     const { adapter, target, asset, change } = await deployWorld(100n);

@@ -61,6 +61,14 @@ contract BreakwaterSuiteTest {
         test_PausesInTheSecondRound();
     }
 
+    function test_GuardsNativeEther() external {
+        _lender.set(address(0), BasicAdapter.Reading(80, 85, true, false, true));
+        MarketId market = _suite.guard(_adapter, address(_lender), address(0));
+
+        _suite.report(market, 20_00);
+        require(_suite.tighten(market) && _lender.read(address(0)).ltv == 76, "the first band's target");
+    }
+
     function test_RevertWhen_TheHooksAreSwapped() external {
         RatioLenderAdapter swapped = new RatioLenderAdapter(
             address(_lender),
