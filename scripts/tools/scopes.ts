@@ -65,7 +65,7 @@ export const SCOPES: readonly Scope[] = [
     tests: [
       "*/{ScoreHistory,ShadowLedger,LossFeed,PoolLossFeed,RiskParameterFeed,ScoreFeed,ScoreValues,Readers}",
     ],
-    guarantees: /^P7$/,
+    guarantees: /^R(?:9|10)$/,
   },
   {
     name: "governance",
@@ -114,7 +114,7 @@ export const SCOPES: readonly Scope[] = [
       "contracts/**/{Comet,Compound,Venus,*Morpho,Pausable,*Properties,switchConsequences,vaultWithdrawals}",
       "integration/{hooksOn{Comet,MetaMorpho},pausables}",
     ],
-    guarantees: /^M[1-57]$/,
+    guarantees: /^(?:M[1-57]|P7)$/,
   },
   {
     name: "liquidity",
@@ -125,6 +125,7 @@ export const SCOPES: readonly Scope[] = [
       "*/{*IncentiveGate,CoverPool,EdgeRows,Premium,ScoreFee.,ScoreFeeHook,ScoreGate,ScoreReader,StakingRewardsGate,Treasury}",
       "integration/{coverFights,gatedVault,treasury}",
     ],
+    guarantees: /^R(?:9|10)$/,
   },
   {
     name: "successors",

@@ -5,6 +5,7 @@ import { defineCommand } from "../../../committee/lib/command-line/command.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { isLong } from "../hardhat/test-files.ts";
 import { SCOPES, listTests } from "../scopes.ts";
+import type { Scope } from "../scopes.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
@@ -72,18 +73,28 @@ function listOf(tests: readonly BearingTest[]): string {
 /** These run whole contracts, where a test in Solidity often runs one library. */
 const isMocha = (file: string): boolean => file.endsWith(".ts");
 
-/** A link to the file of quick tests, within the guarantee's scope, in which most titles bear its number. */
-function linkTests(id: string, tests: readonly BearingTest[]): string {
-  const inScope = SCOPES.filter(({ guarantees }) => guarantees?.test(id)).flatMap(listTests);
+/** The scope's file of quick tests in which most titles bear the guarantee's number. */
+function findBestTest(id: string, scope: Scope, tests: readonly BearingTest[]): string {
+  const inScope = listTests(scope);
   const quick = tests.filter(
     ({ file, title }) => bears(title, id) && !isLong(file) && inScope.includes(file),
   );
   const files = [...Map.groupBy(quick, ({ file }) => file)].sort(
     ([fileA, a], [fileB, b]) => b.length - a.length || Number(isMocha(fileB)) - Number(isMocha(fileA)),
   );
+
   const file = files[0]?.[0];
   if (file === undefined)
-    throw fault(`No quick test bears ${id} within its scope: see scripts/tools/scopes.ts.`);
+    throw fault(`No quick test of the scope ${scope.name} bears ${id}: see scripts/tools/scopes.ts.`);
+
+  return file;
+}
+
+/** Every scope that lists a guarantee must test it. The link goes into the first of them. */
+function linkTests(id: string, tests: readonly BearingTest[]): string {
+  const scopes = SCOPES.filter(({ guarantees }) => guarantees?.test(id));
+  const [file] = scopes.map((scope) => findBestTest(id, scope, tests));
+  if (file === undefined) throw fault(`No scope lists ${id}: add it in scripts/tools/scopes.ts.`);
 
   return `[${basename(file)}](../${file})`;
 }
