@@ -16,6 +16,9 @@ import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { printable } from "../../committee/lib/words.ts";
 import { CONTRACTS_TARBALL, ROOT, listProjectFiles } from "./project.ts";
 
+const OTHER_FILES =
+  "Try them with npx hardhat test solidity, because the tests in TypeScript and deploy.js still use our lender.\n";
+
 interface Options {
   readonly folder: string;
   readonly foundry: boolean;
@@ -93,6 +96,6 @@ export function main({ folder, foundry }: Options): void {
   npm test
 
 Then put your own lender into contracts/, and adapt contracts/SimpleLenderAdapter.sol and test/SimpleLender.t.sol.
-If it is pinned to another version of Solidity, run npm install --save-dev --save-exact solc@VERSION.
+${foundry ? "" : OTHER_FILES}If your lender is pinned to another version of Solidity, run npm install --save-dev --save-exact solc@VERSION.
 `);
 }

@@ -51,7 +51,7 @@ describe("An ordinary Hardhat project", () => {
   });
 
   it("gives Hardhat's test command the tests alone, and ends with 0 if they pass and with 1 if not", () => {
-    expect(mochaFiles("quick")).to.include("test/scripts/breakwater.long.test.ts");
+    expect(mochaFiles("quick")).to.include("test/layout.test.ts");
     expect(mochaFiles("quick").filter((file) => !/(?<!\.long)\.test\.ts$/.test(file))).to.deep.equal([]);
     const test = (file: string) =>
       run("node_modules/hardhat/dist/src/cli.js", "test", "mocha", "--no-compile", file);

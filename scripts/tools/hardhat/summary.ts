@@ -54,6 +54,12 @@ export const createReporter = (files: readonly string[]): Mocha.ReporterConstruc
         clearInterval(timer);
         Mocha.reporters.Base.list(this.failures);
 
+        // Mocha names no file if one does not load, or if its worker dies.
+        if (done.has("")) {
+          const silent = files.map((file) => relative(".", file)).filter((file) => !done.has(file));
+          for (const file of silent) console.log(`  NO RESULT  ${file}`);
+        }
+
         // A worker's crash can be reported after the end.
         runner.on("fail", (_test, error: unknown) => {
           console.log(error);
@@ -92,7 +98,7 @@ function renderScopes(): string {
   }));
   const groups = Map.groupBy(
     results,
-    ({ file }) => scopes.find(({ files }) => files.has(file))?.name ?? "rest",
+    ({ file }) => scopes.find(({ files }) => files.has(file))?.name ?? chosen[0]?.name ?? "rest",
   );
 
   const rows = SCOPES.flatMap(({ name }) => {

@@ -21,6 +21,7 @@ contract SampleTest {
   "test/sample.test.ts": `it("is Quiet", () => {});
 it.skip("is left out", () => {});
 it("is broken", () => { throw new Error("a reason in Mocha"); });`,
+  "test/unloadable.test.ts": 'throw new Error("a reason at the start");',
 };
 
 describe("The summary of npm test", () => {
@@ -31,14 +32,19 @@ describe("The summary of npm test", () => {
     for (const [file, text] of Object.entries(FILES)) writeFileSync(join(cwd, file), text);
 
     const env = { PATH: process.env["PATH"], CI: "true", NO_COLOR: "1", BREAKWATER_TEST_SUMMARY: "true" };
-    const args = ["node_modules/.bin/hardhat", "test", "test/Sample.t.sol", "test/sample.test.ts"];
+    const args = [
+      "node_modules/.bin/hardhat",
+      "test",
+      ...Object.keys(FILES).filter((file) => file.startsWith("test/")),
+    ];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
     rmSync(cwd, { recursive: true });
 
     expect(stdout, stderr).to.contain("a reason in Solidity").and.contain("a reason in Mocha");
     expect(stdout)
-      .to.match(/rest\W+2\W+2\W+1/)
+      .to.match(/rest\W+2\W+3\W+1/)
       .and.not.contain("Quiet");
+    expect(stdout).to.contain("NO RESULT  test/unloadable.test.ts").and.contain("a reason at the start");
     expect(status).to.equal(1);
   });
 });
