@@ -99,6 +99,26 @@ describe("CometLossFeed", () => {
     }
   });
 
+  it("R12 sets a gain off only once where an absorbed account had two collaterals", async () => {
+    const { borrow, buy, buyer, comet, record, setPrice, wbtc } = await networkHelpers.loadFixture(fixture);
+    const mixed = (await ethers.getSigners())[5]!;
+    await borrow(mixed, { weth: 100n, wbtc: 1n, owed: 21_000n });
+    await record();
+    const reserves = await comet.getReserves();
+
+    await setPrice(170n);
+    await comet.absorb(buyer, [mixed]);
+    expect(await record(), "a gain so far").to.equal(0);
+
+    await setPrice(100n);
+    await buy();
+    // 8,000 USD, less the discount of 6 %.
+    await comet.connect(buyer).buyCollateral(wbtc.address, 0, 7_520n * USDC, buyer);
+
+    const lost = Number((reserves - (await comet.getReserves())) / USDC);
+    expectNearly(await record(), lost / (75_500 + lost), 1e-4);
+  });
+
   it("R12 books collateral that the market held before the feed at its price then", async () => {
     const { absorb, address, buy, setPrice } = await networkHelpers.loadFixture(fixture);
     await setPrice(100n);

@@ -55,6 +55,15 @@ describe("KeeperExecutor.repayLoans", () => {
     expect([await weth.balanceOf(executor), await weth.balanceOf(owner)]).to.deep.equal([0n, 1n]);
   });
 
+  it("makes no transfer of 0, which some tokens refuse", async () => {
+    const { executor, execute, owner, token, anOrder } = await setUp();
+    const weth = await token("WETH");
+
+    await expect(execute([anOrder()])).to.emit(executor, "LoanRepaid");
+
+    expect(await weth.queryFilter(weth.filters.Transfer(executor, owner))).to.deep.equal([]);
+  });
+
   it("E2: changes nothing where the sale leaves less than minGain, in a flash loan or with capital", async () => {
     const { executor, execute, owner, token, anOrder, healthOf, ether } = await setUp();
     const usdc = await token("USDC");

@@ -13,6 +13,16 @@ import {assertAtMost, assertTrue} from "../mocks/Vm.sol";
 
 /// @notice The arithmetic of caps, budgets and bands, for random numbers of every size.
 contract StewardBoundsTest {
+    /// @dev A new policy may drop a rule in the very block in which its budget was used.
+    function test_AParameterWithoutARuleHasNoBudget() external view {
+        ICollateralSteward.Rule memory none;
+        StewardState.Track memory track;
+        track.budgetAt = uint40(block.timestamp);
+        track.budgetLeft = 1_00;
+
+        assertTrue(StewardBounds.budgetNow(track, none, block.timestamp) == 0, "a budget without a rule");
+    }
+
     /// @dev Anchors up to the largest cap that is a limit.
     function testFuzz_H1_ACapKeepsStepDriftAndBudget(
         uint128 anchor,

@@ -17,6 +17,8 @@ interface Vm {
 
     function prank(address sender) external;
 
+    function deal(address account, uint256 balance) external;
+
     function assume(bool condition) external pure;
 
     function addr(uint256 key) external pure returns (address);

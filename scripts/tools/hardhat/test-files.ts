@@ -27,5 +27,7 @@ export const CONTRACT_TESTS = ["test/contracts/**/*.{test.ts,t.sol}", "test/inte
 /** Mocha's files, by their paths in the repository. The rest of test/ are fixtures, benchmarks and the tests of the page. */
 export function mochaFiles(set: "quick" | "contracts"): readonly string[] {
   const all = globSync(set === "contracts" ? CONTRACT_TESTS : "test/**/*.test.ts", { cwd: ROOT });
-  return all.filter((file) => file.endsWith(".ts") && !isLong(file)).sort();
+
+  // The adapters for Venus have only long tests, and their lines count too.
+  return all.filter((file) => file.endsWith(".ts") && (set === "contracts" || !isLong(file))).sort();
 }

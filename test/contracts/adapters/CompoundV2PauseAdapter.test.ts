@@ -13,7 +13,14 @@ import {
 } from "../../fixtures/adapters/compoundV2World.ts";
 import { NATIVE, sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
-import { aGuardianPolicy, aRung, deployHooks, RUNG, UNUSED_RUNG } from "../../fixtures/deployHooks.ts";
+import {
+  aGuardianPolicy,
+  aRung,
+  deployHooks,
+  GUARDIAN_REASON,
+  RUNG,
+  UNUSED_RUNG,
+} from "../../fixtures/deployHooks.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -233,6 +240,25 @@ describe("CompoundV2PauseAdapter", () => {
     await govern("_setMintPaused", wbtc.address, false);
     await rounds(70_00, 3);
     expect(await listPauses(world)).to.deep.equal([]);
+
+    const skips = await guardian.queryFilter(guardian.filters.MarketSkipped());
+    expect(skips.at(-1)?.args.reason, "the round itself was new").to.equal(GUARDIAN_REASON.noBreach);
+  });
+
+  it("takes a freeze for undone until the asset is retired", async () => {
+    const { adapter, pool, wbtc, usdc, govern, raise } = await load();
+    const isUndone = (): Promise<boolean> => adapter.isFreezeUndone(pool.address, wbtc.asset);
+    await raise(RUNG.freeze, wbtc.asset);
+    expect(await isUndone()).to.equal(false);
+
+    await govern("_setBorrowPaused", usdc.address, false);
+    expect(await isUndone()).to.equal(true);
+
+    await govern("_setCollateralFactor", wbtc.address, 0);
+    expect(await isUndone()).to.equal(false);
+
+    await govern("_setBorrowPaused", wbtc.address, false);
+    expect(await isUndone()).to.equal(true);
   });
 
   it("G3 lets the guardian pause 50 markets with half of its gas for a raise to spare", async () => {

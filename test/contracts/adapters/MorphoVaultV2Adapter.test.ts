@@ -96,6 +96,20 @@ describe("MorphoVaultV2Adapter", () => {
     await expect(freeze()).to.be.revertedWithCustomError(vault, "Unauthorized");
   });
 
+  it("shows no freeze once the vault's first route leads to the collateral again", async () => {
+    const { adapter, address, addRoute, route, toV1, steth, vault, freeze, execute } =
+      await networkHelpers.loadFixture(fixture);
+    await freeze();
+
+    const removal = vault.interface.encodeFunctionData("removeAdapter", [route]);
+    await vault.submit(removal);
+    await execute(removal);
+    await addRoute(toV1);
+
+    expect(await vault.adapters(0)).to.equal(toV1);
+    expect(await adapter.rungOf(address, steth.params.collateralToken)).to.equal(RUNG.none);
+  });
+
   it("H2 reverts with RaiseRefused: raising is the vault's own", async () => {
     const { adapter, write } = await networkHelpers.loadFixture(fixture);
     await expect(write(1_000_000n * USDC + 1n))

@@ -117,6 +117,20 @@ for (const kind of VENUS_KINDS) {
       expect((await collateral.collateralState(pool.address, weth.asset)).held).to.equal(false);
     });
 
+    it("limit the LTV to 95 % only in an isolated pool", async () => {
+      const { pool, weth, collateral } = await load();
+      const wanted = {
+        ltvBps: 95_01,
+        liquidationThresholdBps: 98_00,
+        supplyCap: UNLIMITED,
+        borrowCap: UNLIMITED,
+      };
+
+      const { ltvBps } = await collateral.quantise(pool.address, weth.asset, wanted, true);
+
+      expect(ltvBps).to.equal(kind === "core" ? 95_01 : 95_00);
+    });
+
     it("take a freeze for undone until the asset is retired", async () => {
       const { pool, weth, wbtc, usdc, pauses, setPaused, govern } = await load();
       const isUndone = () => pauses.isFreezeUndone(pool.address, wbtc.asset);
