@@ -17,8 +17,6 @@ interface Vm {
 
     function prank(address sender) external;
 
-    function deal(address account, uint256 balance) external;
-
     function assume(bool condition) external pure;
 
     function addr(uint256 key) external pure returns (address);

@@ -4,6 +4,10 @@ pragma solidity 0.8.37;
 import {GovernorRehearsal} from "../../../contracts/simulation/GovernorRehearsal.sol";
 import {assertTrue, vm} from "../../mocks/Vm.sol";
 
+interface IDealer {
+    function deal(address account, uint256 balance) external;
+}
+
 /// @notice This contract plays the governor and the forwarders. The node's tests run the rehearsal on real governors.
 contract GovernorRehearsalTest {
     address private constant TIMELOCK = address(0x71);
@@ -20,7 +24,7 @@ contract GovernorRehearsalTest {
     GovernorRehearsal private _rehearsal = new GovernorRehearsal();
 
     function setUp() external {
-        vm.deal(address(_rehearsal), 1 ether);
+        IDealer(address(vm)).deal(address(_rehearsal), 1 ether);
         _readOrders();
     }
 
