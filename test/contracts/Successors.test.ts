@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { ZeroAddress, id as hashOfText } from "ethers";
 import type { AddressLike, BaseContract } from "ethers";
 import { network } from "hardhat";
+import { isCoverage } from "../../scripts/tools/hardhat/coverage.ts";
 import { anOrder, signedBy } from "../fixtures/anOrder.ts";
 import { deployAdaptiveCaps } from "../fixtures/deployCaps.ts";
 import { QUORUM, deployEmergency } from "../fixtures/deployEmergency.ts";
@@ -169,6 +170,14 @@ describe("SuccessorSteward", () => {
     expect(await ltv()).to.equal(77_50);
   });
 
+  it("reverts with ForeignAdapter while an enabled policy names another adapter", async () => {
+    const { next, adapter, id } = await networkHelpers.loadFixture(fixture);
+
+    await expect(next.takeOver(ZeroAddress, adapter))
+      .to.be.revertedWithCustomError(next, "ForeignAdapter")
+      .withArgs(id, adapter);
+  });
+
   it("U2 H1 never gives back what an admin has kept tight", async () => {
     const { steward, next, adapter, id } = await networkHelpers.loadFixture(fixture);
     await steward.adopt(id, 1, 0);
@@ -179,7 +188,10 @@ describe("SuccessorSteward", () => {
 });
 
 describe("A takeover of 30 prepared markets", () => {
-  it("takes no more gas than deploy plans with", async () => {
+  it("takes no more gas than deploy plans with", async function () {
+    // Counting lines costs gas.
+    if (isCoverage) this.skip();
+
     const world = await deployHooks(connection, 30);
     const { oracle, admin, brake, ids } = world;
     const libraries = await deployStewardLibraries(connection);
@@ -218,6 +230,7 @@ describe("SuccessorCaps", () => {
     ]);
     await appoint(caps, next);
     await update();
+    await expect(next.takeOver(ZeroAddress, adapter)).to.be.revertedWithCustomError(next, "ForeignAdapter");
 
     const read = (hook: typeof caps | typeof next) =>
       Promise.all(

@@ -5,6 +5,12 @@ import { READS_OWN_BUILD } from "./test-files.ts";
 
 const FOLDER = ".breakwater/prove/coverage";
 
+/** Without the optimiser, a new Comet would cost more gas than the steward leaves for a change. */
+const COMET_FACTORIES = [
+  "test/mocks/comet/CometConfiguratorDouble.sol",
+  "test/mocks/comet/CometNextDouble.sol",
+];
+
 /** Hardhat reads the configuration before its options, and gives them to Mocha's processes as variables. */
 export const isCoverage = process.argv.includes("--coverage") || process.env["HARDHAT_COVERAGE"] === "true";
 
@@ -58,8 +64,11 @@ export const forCoverage = ({ solidity, ...config }: Config): HardhatUserConfig 
   solidity: {
     ...solidity,
     compilers: solidity.compilers.map(quick),
-    overrides: Object.fromEntries(
-      Object.entries(solidity.overrides).map(([file, one]) => [file, quick(one)]),
-    ),
+    overrides: Object.fromEntries([
+      ...Object.entries(solidity.overrides).map(([file, one]) => [file, quick(one)] as const),
+      ...solidity.compilers
+        .slice(0, 1)
+        .flatMap((usual) => COMET_FACTORIES.map((file) => [file, usual] as const)),
+    ]),
   },
 });

@@ -97,6 +97,18 @@ describe("BasicAdapter", () => {
     });
   }
 
+  it("refuses another rung than its own, unless the switch already stops as much", async () => {
+    const { adapter, lender, target, asset } = await deployWorld(100n);
+    await expect(adapter.raise(target, asset, RUNG.freeze))
+      .to.be.revertedWithCustomError(adapter, "RungUnsupported")
+      .withArgs(RUNG.freeze, 1n << RUNG.pause);
+
+    await adapter.raise(target, asset, RUNG.pause);
+    await lender.lock();
+
+    await expect(adapter.raise(target, asset, RUNG.freeze)).not.to.revert(ethers);
+  });
+
   it("H7 never lowers an LTV that is also the liquidation threshold", async () => {
     const { adapter, target, asset, change } = await deployWorld(100n);
     await change({ ltv: 82n });

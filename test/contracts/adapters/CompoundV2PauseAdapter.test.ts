@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { AbiCoder, keccak256, parseEther, ZeroAddress, zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import { testPauseAdapter } from "../../../contracts/testing/pauseAdapter.ts";
+import { isCoverage } from "../../../scripts/tools/hardhat/coverage.ts";
 import { aScore, STATUS } from "../../fixtures/aScore.ts";
 import {
   addPauseAdapter,
@@ -261,7 +262,10 @@ describe("CompoundV2PauseAdapter", () => {
     expect(await isUndone()).to.equal(true);
   });
 
-  it("G3 lets the guardian pause 50 markets with half of its gas for a raise to spare", async () => {
+  it("G3 lets the guardian pause 50 markets with half of its gas for a raise to spare", async function () {
+    // Counting lines costs gas.
+    if (isCoverage) this.skip();
+
     const world = await aPoolWithALoan(connection, FIFTY_MARKETS);
     const { pool, multisig, govern } = world;
     const { asset } = pool.markets.at(-1)!;

@@ -93,6 +93,7 @@ describe("MorphoVaultV2Adapter", () => {
     await vault.decreaseAbsoluteCap(collateralIdData(steth), 0);
     await vault.setIsSentinel(adapter, false);
     expect(await adapter.rungOf(address, steth.params.collateralToken)).to.equal(RUNG.none);
+    expect(await adapter.isLendingStopped(address, steth.params.collateralToken)).to.equal(false);
     await expect(freeze()).to.be.revertedWithCustomError(vault, "Unauthorized");
   });
 

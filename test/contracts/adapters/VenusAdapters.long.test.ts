@@ -10,6 +10,7 @@ import { sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { VENUS_KINDS, VENUS_NETWORK } from "../../fixtures/adapters/deployVenus.ts";
 import { deployHooksOn, freezeOnly } from "../../fixtures/adapters/hooks.ts";
 import {
+  addEModes,
   addVenusAdapter,
   addVenusPauseAdapter,
   aVenusWithALoan,
@@ -129,6 +130,39 @@ for (const kind of VENUS_KINDS) {
       const { ltvBps } = await collateral.quantise(pool.address, weth.asset, wanted, true);
 
       expect(ltvBps).to.equal(kind === "core" ? 95_01 : 95_00);
+    });
+
+    it("refuse a market that the pool does not list, and an asset with two markets", async () => {
+      const { pool, weth, master, caps } = await load();
+      const create = (markets: string[]): Promise<unknown> =>
+        ethers.deployContract("VenusCapAdapter", [
+          pool.address,
+          pool.accessControl,
+          kind === "core",
+          markets,
+          master,
+        ]);
+
+      await expect(create([weth.asset])).to.be.revertedWithCustomError(caps, "MarketUnknown");
+      await expect(create([weth.address, weth.address])).to.be.revertedWithCustomError(caps, "AssetRepeated");
+    });
+
+    it("call a cap adjustable only while they may set it", async () => {
+      const { pool, weth, caps, permit, capSetters } = await load();
+      expect(await caps.adjustable(pool.address, weth.asset)).to.equal((1 << SUPPLY_CAP) | (1 << BORROW_CAP));
+
+      await permit(caps, capSetters.slice(0, 1), "revokeCallPermission");
+
+      expect(await caps.adjustable(pool.address, weth.asset)).to.equal(1 << BORROW_CAP);
+    });
+
+    it("name the e-modes in which an asset has an LTV of its own", async () => {
+      const world = await load();
+      const { pool, weth, wbtc, collateral } = world;
+      if (kind === "core") await addEModes(world);
+
+      expect(await collateral.eModesOf(pool.address, weth.asset)).to.equal(kind === "core" ? 0b1110 : 0);
+      expect(await collateral.eModesOf(pool.address, wbtc.asset)).to.equal(0);
     });
 
     it("take a freeze for undone until the asset is retired", async () => {
