@@ -6,7 +6,7 @@ import { FOLDER, oneOf } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../command-line/run.ts";
 import { compileFor } from "../command-line/compile-for.ts";
 import { checkOptions, runTask } from "./hardhat/run-task.ts";
-import { longFiles, solidityTests } from "./hardhat/test-files.ts";
+import { longFiles, mochaFiles, solidityTests } from "./hardhat/test-files.ts";
 import { SCOPES, listTests } from "./scopes.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -54,11 +54,12 @@ named are run alone, and only what they deploy is compiled. Any other option goe
   },
 });
 
-function listScope(name: string, long: boolean): readonly string[] {
+function listScope(name: string, long: boolean, isCoverage: boolean): readonly string[] {
   const longOnes = new Set(longFiles());
+  const covering = isCoverage ? mochaFiles("contracts") : [];
   const files = SCOPES.filter((scope) => scope.name === name)
     .flatMap(listTests)
-    .filter((file) => longOnes.has(file) === long);
+    .filter((file) => longOnes.has(file) === long || covering.includes(file));
   if (files.length === 0)
     throw new BreakwaterError("TEST_ABSENT", `The scope ${name} has no long tests: use npm test.`);
 
@@ -78,17 +79,17 @@ async function main({ long, data, scope, list, args }: ReturnType<typeof command
     );
   if (data !== undefined) process.env["BREAKWATER_TEST_DATA"] = resolve(data);
   const options = args.filter((arg) => !TEST.test(arg) && arg !== "--no-compile");
-  const chosen = scope === undefined ? named : listScope(scope, long);
+  const isCoverage = options.includes("--coverage");
+  const chosen = scope === undefined ? named : listScope(scope, long, isCoverage);
   const files = chosen.length === 0 && long ? longFiles() : chosen;
 
   const isListed = list || named.length > 0 || options.some((option) => LISTING_OPTION.test(option));
   process.env["BREAKWATER_TEST_SUMMARY"] = String(!isListed);
   if (scope !== undefined) process.env["BREAKWATER_TEST_SCOPE"] = scope;
 
-  // Contracts that report their lines are built apart, by Hardhat itself.
-  const isCoverage = options.includes("--coverage");
   // Long tests start commands, which must not compile side by side.
   const hasSeveralLong = chosen.length > 1 && longFiles().some((file) => chosen.includes(file));
+  // Contracts that report their lines are built apart, by Hardhat itself.
   if (!isCoverage)
     compileFor(
       chosen.length === 0 || hasSeveralLong ? "all" : ((long ? undefined : scope) ?? chosen.join(delimiter)),

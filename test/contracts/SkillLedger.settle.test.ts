@@ -60,7 +60,7 @@ async function overAt(
 }
 
 describe("SkillLedger.settle", () => {
-  it("reverts with KindNotSettled where the feed says nothing of the kind of event", async () => {
+  it("P7 reverts with KindNotSettled where the feed says nothing of the kind of event", async () => {
     const suite = await load();
     await suite.oracle.configureMarkets(suite.markets.map((market) => ({ ...market, kind: 2 })));
     const [marketId] = await suite.oracle.marketIds();
@@ -69,7 +69,7 @@ describe("SkillLedger.settle", () => {
       .withArgs(marketId, 2n);
   });
 
-  it("reverts with KindNotSettled for a part of a pool: its losses are counted as a whole", async () => {
+  it("P7 reverts with KindNotSettled for a part of a pool: its losses are counted as a whole", async () => {
     const suite = await load();
     await suite.oracle.configureMarkets(suite.markets.map((market) => ({ ...market, kind: 4 })));
     const [marketId] = await suite.oracle.marketIds();

@@ -73,12 +73,14 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
     return round;
   };
 
-  /** Nodes look only at witnessed rounds, and after the jump of the clock it is too late to witness the last one. */
-  async function passSettlingTime(): Promise<void> {
-    await eventually("the last round is witnessed", () =>
+  const awaitWitness = (): Promise<void> =>
+    eventually("the last round is witnessed", () =>
       nodes.map(statusOf).every(({ keeping, lastRound }) => keeping.round === lastRound?.round),
     );
 
+  /** Nodes look only at witnessed rounds, and after the jump of the clock it is too late to witness the last one. */
+  async function passSettlingTime(): Promise<void> {
+    await awaitWitness();
     await letHoursPass(chain, (DAY + GAP_LIMIT) / 3_600 + 1);
   }
 
@@ -158,6 +160,7 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
   });
 
   it("loses a round to a signer that hangs, and takes part in the next", async () => {
+    await awaitWitness();
     anvil.signal("SIGSTOP");
     await playRound("no-quorum").finally(() => anvil.signal("SIGCONT"));
     expect(adviceOf(0, "signer")).to.contain("did not answer");

@@ -83,19 +83,24 @@ describe("BasicAdapter", () => {
     expect(await adapter.rungOf(target, asset)).to.equal(RUNG.pause);
   });
 
-  for (const [name, rung] of Object.entries(RUNG).slice(1)) {
-    const isHeld = rung !== RUNG.borrowOff;
-
-    it(`H6 ${isHeld ? "leaves" : "still lowers"} the LTV of a market whose switch is ${name}`, async () => {
-      const { adapter, lender, target, asset } = await deployWorld(100n, rung);
+  it("H6 leaves the LTV of a market whose switch stops more than borrowing", async () => {
+    for (const rung of [RUNG.ltvZero, RUNG.freeze, RUNG.pause]) {
+      const { adapter, target, asset } = await deployWorld(100n, rung);
       await adapter.raise(target, asset, rung);
 
-      const lowering = adapter.write(target, asset, withLtv(70_00n), 0);
-      await (isHeld ? expect(lowering).to.be.revertedWithCustomError(adapter, "MarketHeld") : lowering);
+      await expect(adapter.write(target, asset, withLtv(70_00n), 0))
+        .to.be.revertedWithCustomError(adapter, "MarketHeld")
+        .withArgs(asset);
+    }
+  });
 
-      expect((await lender.read(asset)).ltv).to.equal(isHeld ? 75n : 70n);
-    });
-  }
+  it("still lowers the LTV while only borrowing is off", async () => {
+    const { adapter, lender, target, asset } = await deployWorld(100n, RUNG.borrowOff);
+    await adapter.raise(target, asset, RUNG.borrowOff);
+
+    await adapter.write(target, asset, withLtv(70_00n), 0);
+    expect((await lender.read(asset)).ltv).to.equal(70n);
+  });
 
   it("refuses another rung than its own, unless the switch already stops as much", async () => {
     const { adapter, lender, target, asset } = await deployWorld(100n);

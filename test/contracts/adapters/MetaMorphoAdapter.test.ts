@@ -102,7 +102,7 @@ describe("MetaMorphoAdapter", () => {
     expect(await adapter.eModesOf(target, asset)).to.equal(0n);
   });
 
-  it("H2 a lowering revokes a raise that waits; a write of what stands leaves it to the vault", async () => {
+  it("H2 M5 a lowering revokes a raise that waits; a write of what stands leaves it to the vault", async () => {
     const { adapter, target, asset, world } = await networkHelpers.loadFixture(fixture);
     const { vault, steth } = world;
     const standing = {
