@@ -26,7 +26,7 @@ describe("SampledSkillLedger", () => {
       .to.be.revertedWithCustomError(sampled, "WindowNotOver")
       .withArgs(deadline, deadline);
 
-    await networkHelpers.time.increaseTo(Number(deadline) + HOUR);
+    await networkHelpers.time.increaseTo(deadline + HOUR);
     await expect(sampled.draw(first, inForce))
       .to.be.revertedWithCustomError(sampled, "FeedBehindWindow")
       .withArgs(inForce, deadline, deadline);

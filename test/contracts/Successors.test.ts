@@ -188,10 +188,7 @@ describe("SuccessorSteward", () => {
 });
 
 describe("A takeover of 30 prepared markets", () => {
-  it("takes no more gas than deploy plans with", async function () {
-    // Counting lines costs gas.
-    if (isCoverage) this.skip();
-
+  it("takes no more gas than deploy plans with", async () => {
     const world = await deployHooks(connection, 30);
     const { oracle, admin, brake, ids } = world;
     const libraries = await deployStewardLibraries(connection);
@@ -212,7 +209,9 @@ describe("A takeover of 30 prepared markets", () => {
         await next.getFunction("prepare")(id, adapter);
       }
 
-      expect(await next.getFunction("takeOver").estimateGas(adapter, adapter)).to.be.below(mostGas);
+      const gas = await next.getFunction("takeOver").estimateGas(adapter, adapter);
+      // Counting lines costs gas.
+      if (!isCoverage) expect(gas).to.be.below(mostGas);
     }
   });
 });

@@ -262,10 +262,7 @@ describe("CompoundV2PauseAdapter", () => {
     expect(await isUndone()).to.equal(true);
   });
 
-  it("G3 lets the guardian pause 50 markets with half of its gas for a raise to spare", async function () {
-    // Counting lines costs gas.
-    if (isCoverage) this.skip();
-
+  it("G3 lets the guardian pause 50 markets with half of its gas for a raise to spare", async () => {
     const world = await aPoolWithALoan(connection, FIFTY_MARKETS);
     const { pool, multisig, govern } = world;
     const { asset } = pool.markets.at(-1)!;
@@ -286,6 +283,9 @@ describe("CompoundV2PauseAdapter", () => {
     const raise = await guardian.trigger([id]);
 
     expect(await listPauses(world)).to.have.lengthOf(50 + 3);
+    // Counting lines costs gas.
+    if (isCoverage) return;
+
     expect((await raise.wait())!.gasUsed).to.be.below((await guardian.RAISE_GAS()) / 2n);
     expect((await rehearsal.wait())!.gasUsed).to.be.below(7_000_000n);
     expect(await adapter.rungOf.estimateGas(pool.address, asset)).to.be.below(1_000_000n);

@@ -19,7 +19,7 @@ contract SampleTest {
     function test_Broken() external pure { revert("a reason in Solidity"); }
 }`,
   "test/sample.test.ts": `it("is Quiet", () => {});
-it.skip("is left out", () => {});
+it("is left out");
 it("is broken", () => { throw new Error("a reason in Mocha"); });`,
   "test/unloadable.test.ts": 'throw new Error("a reason at the start");',
 };
