@@ -14,8 +14,39 @@ contract PatientAttacker is LastingTermsHandler {
     constructor(bool isOlder) payable CancellerWorld(isOlder) {}
 }
 
+function assertRuleHolds(PatientAttacker attacker) view {
+    assertAtMost(attacker.freed(), 0, "X7 was broken");
+    assertAtMost(attacker.vetoed(), 0, "X2 was broken");
+}
+
 /// @notice The terms at a proposal's snapshot decide for good, and the gate is never a veto.
-contract LastingTermsInvariants {
+/// @dev A run has one attacker. A second one would move the clock past snapshots whose terms the first has to note.
+abstract contract LastingTermsInvariants {
+    PatientAttacker internal _attacker;
+
+    function targetContracts() external view returns (address[] memory targets) {
+        targets = new address[](1);
+        targets[0] = address(_attacker);
+    }
+
+    function invariant_X2_X7_NoProposalIsFreedAndNoneIsVetoed() external view {
+        assertRuleHolds(_attacker);
+    }
+}
+
+contract LastingTermsOnVersion4 is LastingTermsInvariants {
+    function setUp() public {
+        _attacker = new PatientAttacker{value: 1 ether}(true);
+    }
+}
+
+contract LastingTermsOnVersion5 is LastingTermsInvariants {
+    function setUp() public {
+        _attacker = new PatientAttacker{value: 1 ether}(false);
+    }
+}
+
+contract LastingTermsTest {
     uint256 private constant STEPS = 6;
 
     PatientAttacker private _older;
@@ -26,17 +57,6 @@ contract LastingTermsInvariants {
     function setUp() public {
         _older = new PatientAttacker{value: 1 ether}(true);
         _newer = new PatientAttacker{value: 1 ether}(false);
-    }
-
-    function targetContracts() external view returns (address[] memory targets) {
-        targets = new address[](2);
-        targets[0] = address(_older);
-        targets[1] = address(_newer);
-    }
-
-    function invariant_X2_X7_NoProposalIsFreedAndNoneIsVetoed() external view {
-        _assertRuleHolds(_older);
-        _assertRuleHolds(_newer);
     }
 
     /// @dev The six steps have 720 orders. They follow a drain that has just been proposed.
@@ -81,7 +101,7 @@ contract LastingTermsInvariants {
 
         assertTrue(_older.cancellations() >= 5, "too few proposals were cancelled");
         assertTrue(_older.drainsExecuted() > 0 && _older.revocations() > 0, "the gate was never ended");
-        _assertRuleHolds(_older);
+        assertRuleHolds(_older);
     }
 
     /// @dev Reverts in the end, which undoes the order.
@@ -96,7 +116,7 @@ contract LastingTermsInvariants {
         _newer.executeAll();
         _newer.endGate(0);
 
-        _assertRuleHolds(_newer);
+        assertRuleHolds(_newer);
         revert OrderEnded(_newer.cancellations());
     }
 
@@ -116,10 +136,5 @@ contract LastingTermsInvariants {
         } else {
             _newer.wait(2);
         }
-    }
-
-    function _assertRuleHolds(PatientAttacker attacker) private view {
-        assertAtMost(attacker.freed(), 0, "X7 was broken");
-        assertAtMost(attacker.vetoed(), 0, "X2 was broken");
     }
 }
