@@ -41,14 +41,19 @@ named are run alone, and only what they deploy is compiled. Any other option goe
   passesOn: true,
   example: isLong ? "test/scenario/calm.long.test.ts" : "test/contracts/RiskOracle.submit.test.ts",
   read: (values, args) => {
-    if (values.scope !== undefined && args.some((arg) => TEST.test(arg)))
-      throw new UsageError("Name either --scope or files");
+    const hasNamedFiles = args.some((arg) => TEST.test(arg));
+    if (values.scope !== undefined && hasNamedFiles) throw new UsageError("Name either --scope or files");
 
     const hasNoContracts = SCOPES.some(
       ({ name, contracts }) => name === values.scope && contracts === undefined,
     );
     if (hasNoContracts && args.includes("--coverage"))
       throw new UsageError("--coverage needs a scope of contracts, such as core");
+
+    if (values.long && !hasNamedFiles && args.includes("--coverage"))
+      throw new UsageError(
+        "The long tests take --coverage only with named files: use npm test -- --coverage",
+      );
 
     return { ...values, args };
   },

@@ -48,3 +48,21 @@ describe("The summary of npm test", () => {
     expect(status).to.equal(1);
   });
 });
+
+describe("The options of npm test", () => {
+  const REFUSALS = {
+    "--scope core test/contracts/RiskOracle.submit.test.ts": "Name either --scope or files",
+    "--scope rest --coverage": "needs a scope of contracts",
+    "--long --scope core --coverage": "only with named files",
+  };
+
+  for (const [line, reason] of Object.entries(REFUSALS)) {
+    it(`refuses ${line}`, () => {
+      const args = ["scripts/tools/test.ts", ...line.split(" ")];
+      const { status, stderr } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: "utf8" });
+
+      expect(stderr).to.contain(reason);
+      expect(status).to.equal(2);
+    });
+  }
+});
