@@ -2,7 +2,10 @@ import { existsSync } from "node:fs";
 import { registerHooks } from "node:module";
 
 /** In a file of committee/, one text is replaced by another while Node loads it. */
-export type Fault = Readonly<Record<"file" | "text" | "by", string>>;
+export type Fault = Readonly<Record<"file" | "text" | "by", string>> & {
+  /** Removes a second guard, which would change what the fault leads to. */
+  readonly also?: Fault;
+};
 
 /** Faults that the simulator must find. */
 export const FAULTS = {
@@ -25,6 +28,7 @@ export const FAULTS = {
     file: "jobs/tripwires/rules.ts",
     text: "const count = Math.max(2, readings);",
     by: "const count = 1;",
+    also: { file: "jobs/tripwires/evidence.ts", text: ".min(2)", by: ".min(1)" },
   },
   /** While its own rule trips, a member signs a peer's order without reading the blocks that it cites. */
   "trusts-evidence": { file: "jobs/tripwires/evidence.ts", text: "unknown.length === 0", by: "true" },
@@ -65,7 +69,9 @@ export const FAULTS = {
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly (keyof typeof FAULTS)[];
 
 /** Call it before the node's sources are imported. Loading fails if the text is no longer there, once. */
-export function plant({ file, text, by }: Fault): void {
+export function plant({ file, text, by, also }: Fault): void {
+  if (also !== undefined) plant(also);
+
   const url = new URL(`../../committee/${file}`, import.meta.url).href;
   if (!existsSync(new URL(url))) throw new Error(`A planted fault needs the file committee/${file}.`);
 
