@@ -20,12 +20,13 @@ import { Disk } from "../disk.ts";
 import type { Network } from "../network.ts";
 import { CAPITAL_USD, HISTORY_HOURS, MEMBERS } from "./market.ts";
 import type { Market } from "./market.ts";
-import { CRASH_BLOCK } from "./plan.ts";
+import { BLOCK_SECONDS, CRASH_BLOCK } from "./plan.ts";
 import { PrivateServer, PublicServer, Refusal } from "./servers.ts";
 import type { Server, ServerDeps } from "./servers.ts";
 
 export const WEBHOOK = "http://alerts.org/";
 const PAGE_PATIENCE_MS = 120_000;
+const ASK_AGAIN_MS = 1_000;
 
 export type NodeCode = Awaited<ReturnType<typeof loadNodeCode>>;
 
@@ -119,14 +120,29 @@ export class CrashNode {
     const address = this.running?.pageAddress ?? null;
     if (address === null) return null;
 
-    const url = `http://${address}/api/loan?address=${borrower}`;
-    const response = await fetch(url, { signal: AbortSignal.timeout(PAGE_PATIENCE_MS) });
-    if (!response.ok) throw new Error(`${url} answers ${response.status}: ${await response.text()}`);
-
-    const { pools } = (await response.json()) as BorrowerState;
+    const { pools } = await this.#readLoan(`http://${address}/api/loan?address=${borrower}`);
     this.lastService = JSON.stringify(pools[0]?.protection?.keeper);
 
     return pools.some(({ protection }) => protection?.isProtected);
+  }
+
+  /** A node reads one loan every few seconds. A visitor waits for its turn, which delays the next block but never skips it. */
+  async #readLoan(url: string): Promise<BorrowerState> {
+    const { clock } = this.#world;
+    const blockMs = BLOCK_SECONDS * 1_000;
+    const deadline = (Math.floor(clock.now() / blockMs) + 1) * blockMs;
+
+    for (;;) {
+      const response = await fetch(url, { signal: AbortSignal.timeout(PAGE_PATIENCE_MS) });
+      if (response.ok) return (await response.json()) as BorrowerState;
+
+      const refusal = await response.text();
+      const nextAt = clock.now() + ASK_AGAIN_MS;
+      if (!refusal.includes("waits for its turn") || nextAt >= deadline)
+        throw new Error(`${url} answers ${response.status}: ${refusal}`);
+
+      await clock.runUntil(nextAt);
+    }
   }
 
   #open(transport: ReturnType<Network["transport"]>, isAlive: () => boolean): Promise<RunningNode> {
