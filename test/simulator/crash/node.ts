@@ -1,3 +1,8 @@
+import { once } from "node:events";
+import { get } from "node:http";
+import type { IncomingMessage } from "node:http";
+import { text as readText } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import type * as Answers from "../../../committee/chain/answers.ts";
 import type { Endpoint } from "../../../committee/chain/endpoint.ts";
 import type * as Configs from "../../../committee/config.ts";
@@ -26,7 +31,17 @@ import type { Server, ServerDeps } from "./servers.ts";
 
 export const WEBHOOK = "http://alerts.org/";
 const PAGE_PATIENCE_MS = 120_000;
-const ASK_AGAIN_MS = 1_000;
+/** After so much real time without an answer, the node is taken to be waiting for the virtual clock. */
+const PAGE_SILENCE_MS = 3_000;
+const VISITOR_STEP_MS = 1_000;
+
+/** Unlike `fetch`, this needs no global `setTimeout`, which the virtual clock replaces while it runs. */
+async function askPage(url: string): Promise<{ readonly status: number; readonly body: string }> {
+  const request = get(url, { agent: false, signal: AbortSignal.timeout(PAGE_PATIENCE_MS) });
+  const [response] = (await once(request, "response")) as [IncomingMessage];
+
+  return { status: response.statusCode ?? 0, body: await readText(response) };
+}
 
 export type NodeCode = Awaited<ReturnType<typeof loadNodeCode>>;
 
@@ -126,22 +141,24 @@ export class CrashNode {
     return pools.some(({ protection }) => protection?.isProtected);
   }
 
-  /** A node reads one loan every few seconds. A visitor waits for its turn, which delays the next block but never skips it. */
+  /** The node paces its readings of loans, so time must pass while a visitor waits. That delays the next block, but skips none. */
   async #readLoan(url: string): Promise<BorrowerState> {
     const { clock } = this.#world;
     const blockMs = BLOCK_SECONDS * 1_000;
     const deadline = (Math.floor(clock.now() / blockMs) + 1) * blockMs;
+    let asking = askPage(url);
 
     for (;;) {
-      const response = await fetch(url, { signal: AbortSignal.timeout(PAGE_PATIENCE_MS) });
-      if (response.ok) return (await response.json()) as BorrowerState;
+      const nextAt = clock.now() + VISITOR_STEP_MS;
+      const canWait = nextAt < deadline;
+      const answer = await (canWait ? Promise.race([asking, sleep(PAGE_SILENCE_MS, null)]) : asking);
+      if (answer?.status === 200) return JSON.parse(answer.body) as BorrowerState;
 
-      const refusal = await response.text();
-      const nextAt = clock.now() + ASK_AGAIN_MS;
-      if (!refusal.includes("waits for its turn") || nextAt >= deadline)
-        throw new Error(`${url} answers ${response.status}: ${refusal}`);
+      if (answer !== null && !(canWait && answer.body.includes("waits for its turn")))
+        throw new Error(`${url} answers ${answer.status}: ${answer.body}`);
 
       await clock.runUntil(nextAt);
+      if (answer !== null) asking = askPage(url);
     }
   }
 
