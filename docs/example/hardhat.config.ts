@@ -10,7 +10,7 @@ const { version } = require("solc/package.json") as { readonly version: string }
 
 export default defineConfig({
   plugins: [toolbox],
-  solidity: { compilers: [{ version, path }] },
+  solidity: { compilers: [{ version, path, settings: { optimizer: { enabled: true, runs: 200 } } }] },
   // BreakwaterSuite loads Breakwater's compiled contracts from there.
   test: {
     solidity: { fsPermissions: { readDirectory: ["node_modules/@breakwater/contracts/testing/artifacts"] } },

@@ -59,7 +59,9 @@ describe("The projects of init, outside the repository", function () {
     tools.run("Write the project", "breakwater", "init", "../hardhat");
 
     const project = install("hardhat");
-    expect(project.run("Test", "npm", "test")).to.contain("27 passing (3 solidity, 24 mocha)");
+    expect(project.run("Test", "bash", "-c", "npm test 2>&1"))
+      .to.contain("27 passing (3 solidity, 24 mocha)")
+      .and.not.contain("Contract code size");
 
     pinCompiler(project, "0.8.26");
     expect(project.run("Test", "npm", "test"))
