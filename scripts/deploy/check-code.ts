@@ -5,14 +5,14 @@ import type { Artifact } from "./artifacts.ts";
 import { findKnownFault } from "./known-faults.ts";
 import type { KnownFault } from "./known-faults.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
+import { READ_AT_CREATION } from "./read-at-creation.ts";
 import released from "./released.json" with { type: "json" };
 
 type Places = readonly { readonly start: number; readonly length: number }[];
 
 /**
- * By release and name, the contracts that `deploy` created then and whose code has changed since: `bytecode` and
- * `linkReferences` of the artifacts that `npm run build` wrote in that release. `readAtCreation` has the places in the
- * deployed code of the immutables that `READ_AT_CREATION` names.
+ * By release and name, the contracts whose code has changed since; `npm run generate` derives them from the releases'
+ * records. `readAtCreation` has the places in the deployed code of the immutables that `READ_AT_CREATION` names.
  */
 const RELEASED: Readonly<
   Record<
@@ -25,12 +25,6 @@ const RELEASED: Readonly<
 
 const SIGNAL = new AbortController().signal;
 const OTHER_CODE = "the code is not the reviewed source's";
-
-/** Immutables that a constructor reads from another contract, which may rightly answer otherwise today. */
-const READ_AT_CREATION: Readonly<Record<string, readonly string[]>> = {
-  RiskCanceller: ["FIRST_VOTING_DELAY"],
-  SeatCanceller: ["FIRST_VOTING_DELAY"],
-};
 
 function blankOut(code: string, places: Places): string {
   const bytes = Buffer.from(code.slice(2), "hex");

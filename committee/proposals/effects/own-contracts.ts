@@ -101,7 +101,8 @@ export function describeOwn(effect: Effect, words: OwnVocabulary): string | null
       if (!isCanceller(called)) return null;
       return `switches on the risk gate of ${nameOwn(target, words)}${conclude(target, words, ": from then on, a risky proposal needs a raised quorum")}`;
     case "retire()":
-      if (!isCanceller(called) || called?.release !== undefined) return null;
+      // Only the canceller of release 0.7.0 cannot retire.
+      if (!isCanceller(called) || called?.release === "0.7.0") return null;
       return `retires the risk gate of ${nameOwn(target, words)}: it keeps gating earlier proposals, but none that is made after a notice of one voting period`;
     default:
       return null;

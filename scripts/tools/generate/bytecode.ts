@@ -2,8 +2,8 @@ import { readArtifact, withoutMetadata } from "../../deploy/artifacts.ts";
 import { generateFingerprints } from "./fingerprints.ts";
 
 /** The hash in a contract's metadata depends on which other files were compiled with it, so it is set to zero. */
-const clearSourceHash = (code: string): string =>
-  code.replace(/(?<=a264697066735822)[\da-f]{68}(?=64736f6c63)/, "0".repeat(68));
+export const clearSourceHash = (code: string): string =>
+  code.replace(/(?<=a264697066735822)[\da-f]{68}(?=64736f6c63)/g, "0".repeat(68));
 
 /**
  * The text of committee/lib/bytecode.ts, as the contract is compiled now. What a payload under simulation could see of the code

@@ -4,7 +4,7 @@ import { readArtifact, withoutMetadata } from "../../deploy/artifacts.ts";
 import type { Artifact } from "../../deploy/artifacts.ts";
 
 /** The contracts that Breakwater's own proposals name. */
-const RECOGNISED = [
+export const RECOGNISED = [
   "RiskCanceller",
   "SeatCanceller",
   "GuardianSeat",

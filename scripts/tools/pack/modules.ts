@@ -18,10 +18,10 @@ export const PUBLIC_MODULES = [
 ];
 
 /**
- * Up to release 0.6.0, programs could import every module and data file of the package, and this table lists them. After you move one of
- * their sources, enter its new place there. The packer then forwards the old path.
+ * The released modules and data files; up to release 0.6.0, programs could import all of them. `npm run generate` writes
+ * the table, but keeps its second column: after you move a source, enter its new place there, and the packer forwards the old path.
  */
-const TABLE = "scripts/tools/pack/released-modules.tsv";
+export const TABLE = "scripts/tools/pack/released-modules.tsv";
 
 export interface ReleasedModule {
   /** In the package. */

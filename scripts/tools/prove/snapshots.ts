@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { defineCommand } from "../../../committee/lib/command-line/command.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { ProveError } from "./errors.ts";
-import type { Surface } from "./snapshots/released.ts";
 
 const FOLDER = join("test", "snapshots");
 
@@ -15,7 +14,8 @@ difference (of gas, on more than 0.2 %). A difference is no fault: it is a decis
 Fails too if a name or shape of the last release is gone, which --write does not accept.`,
   options: {
     write: { about: "take the present ones over" },
-    release: { about: "record today's names and shapes as released" },
+    release: { about: "record today's contracts, names and modules under the version in package.json" },
+    breaking: { about: "with --release, in a fork: record although released names are gone" },
   },
   example: "--write",
   read: (values) => values,
@@ -48,30 +48,12 @@ function isNear(before: Figures | undefined, now: Figures | undefined): boolean 
   return Object.keys({ ...before, ...now }).every((key) => isNear(before[key], now[key]));
 }
 
-/** ABIs, exports, commands, keys, routes and metrics may only grow. */
-async function checkReleased(isRelease: boolean): Promise<void> {
-  const { breaksOf, presentSurface } = await import("./snapshots/released.ts");
-  const path = join(FOLDER, "released.json");
-  const released = JSON.parse(readFileSync(path, "utf8")) as {
-    readonly version: string;
-    readonly surface: Surface;
-  };
-  const surface = await presentSurface();
-  const breaks = breaksOf(released.surface, surface);
-  if (breaks.length > 0)
-    throw new ProveError(
-      `${breaks.join("\n")}\nThis breaks release ${released.version}: add, and take nothing away.`,
-    );
-  process.stdout.write(
-    `All ${Object.values(released.surface).flat().length} names and shapes of release ${released.version} are there.\n`,
-  );
-  if (!isRelease) return;
-  const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
-  writeFileSync(path, `${JSON.stringify({ version, surface }, undefined, 1)}\n`);
-}
+async function main({ write, release, breaking }: ReturnType<typeof command.read>): Promise<void> {
+  if (breaking && !release) throw new ProveError("--breaking records a new baseline, so it needs --release.");
 
-async function main({ write, release }: ReturnType<typeof command.read>): Promise<void> {
-  await checkReleased(release);
+  const { checkReleases, recordRelease } = await import("../releases/main.ts");
+  await (release ? recordRelease(breaking) : checkReleases());
+
   const { layouts, sizes } = await import("./snapshots/measure.ts");
   const storage = layouts();
   const present = { storage, bytecode: sizes(Object.keys(storage)), gas: gas() };

@@ -1,0 +1,81 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { breaksOf } from "../../../../scripts/tools/prove/snapshots/released.ts";
+import { deriveModuleTable, deriveOutdated } from "../../../../scripts/tools/releases/derive.ts";
+import { describeModules } from "../../../../scripts/tools/releases/modules.ts";
+import { listVersions, readPart, writeRelease } from "../../../../scripts/tools/releases/records.ts";
+
+const FINGERPRINT = { bytes: 1, hash: "0x01", immutables: [] };
+
+const aCode = (body: string, sourceHash = "1") => ({
+  bytecode: `0x${body}a264697066735822${sourceHash.repeat(68)}64736f6c63`,
+  linkReferences: {},
+});
+
+const aRelease = (version: string, body: string) => ({
+  contracts: { Gate: { ...aCode(body), fingerprint: FINGERPRINT } },
+  names: { version, surface: {} },
+  modules: {},
+  links: [],
+});
+
+describe("The record of a release", () => {
+  let folder: string;
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), "releases-"));
+    writeRelease(aRelease("0.9.0", "aa"), folder);
+  });
+
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  it("is never overwritten, and follows no later one", () => {
+    expect(() => writeRelease(aRelease("0.9.0", "bb"), folder)).to.throw("0.9.0 is recorded already");
+    expect(() => writeRelease(aRelease("0.8.1", "bb"), folder)).to.throw("a version after 0.9.0");
+
+    expect(readPart("0.9.0", "contracts", folder)).to.deep.equal(aRelease("0.9.0", "aa").contracts);
+  });
+
+  it("is followed by a fork's own, and by the next release", () => {
+    for (const version of ["0.9.0-fork.1", "0.10.0"]) writeRelease(aRelease(version, "bb"), folder);
+
+    expect(listVersions(folder)).to.deep.equal(["0.9.0", "0.9.0-fork.1", "0.10.0"]);
+  });
+});
+
+describe("What follows from the records", () => {
+  const releases = new Map(["0.8.0", "0.9.0"].map((version) => [version, aRelease(version, "aa").contracts]));
+
+  it("leaves out a contract of which only comments have changed", () => {
+    const present = [{ contractName: "Gate", ...aCode("aa", "2") }];
+
+    expect(deriveOutdated(releases, present)).to.deep.equal({ codes: {}, fingerprints: [] });
+  });
+
+  it("has the code and the fingerprint of a changed or removed contract, under its first release", () => {
+    for (const present of [[{ contractName: "Gate", ...aCode("bb") }], []]) {
+      expect(deriveOutdated(releases, present)).to.deep.equal({
+        codes: { "0.8.0": { Gate: aCode("aa") } },
+        fingerprints: [{ name: "Gate", release: "0.8.0", ...FINGERPRINT }],
+      });
+    }
+  });
+
+  it("restores the table of modules, and keeps the places of moved sources", () => {
+    const modules = { "a.js": { values: ["f", "g"], types: ["T"] }, "b.json": { values: [], types: [] } };
+
+    expect(deriveModuleTable(modules, "head\na.js\tnew/a.ts\tf\n")).to.equal(
+      "head\na.js\tnew/a.ts\tf g\tT\nb.json\n",
+    );
+  });
+
+  it("lets a type become a value, but no value a type", () => {
+    const value = describeModules({ "a.js": { values: ["A"], types: [] } });
+    const type = describeModules({ "a.js": { values: [], types: ["A"] } });
+
+    expect(breaksOf(type, value)).to.deep.equal([]);
+    expect(breaksOf(value, type)).to.deep.equal(["module a.js has lost: the value A"]);
+  });
+});
