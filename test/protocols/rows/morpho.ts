@@ -1,0 +1,133 @@
+import { AbiCoder, keccak256 } from "ethers";
+import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
+import type { MetaMorphoVault } from "../../fixtures/adapters/deployMetaMorpho.ts";
+import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
+import type { VaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
+import { vaultConfiguration } from "../../fixtures/adapters/metaMorphoWorld.ts";
+import { LENT_USD, fund, toUnits } from "../row.ts";
+import type { Collateral, Pool, Row } from "../row.ts";
+
+const dollars = (usd: number): bigint => toUnits(usd, 6);
+
+/** Morpho Blue's markets of wstETH and LINK, as their borrowers call them. */
+function openMarkets(world: MetaMorphoVault): Pool["collaterals"] {
+  const { morpho, usdc, deployer, steth, link } = world;
+
+  function openMarket(market: typeof steth, price: number, capUsd: number): Collateral {
+    const { params, token, oracle } = market;
+    const units = (usd: number): bigint => toUnits(usd / price, 18);
+
+    return {
+      asset: params.collateralToken,
+      usd: price,
+      setPrice: (usd) => oracle.setPrice(toUnits(usd, 24)),
+      supply: async (account, usd) => {
+        await fund(token, account, units(usd), morpho);
+        await morpho.connect(account).supplyCollateral(params, units(usd), account, "0x");
+      },
+      withdraw: (account, usd) =>
+        morpho.connect(account).withdrawCollateral(params, units(usd), account, account),
+      borrow: (account, usd) => morpho.connect(account).borrow(params, dollars(usd), 0, account, account),
+      repay: (account, usd) => world.repay(account, market, dollars(usd)),
+      liquidate: async (borrower) => {
+        await fund(usdc, deployer, dollars(2_000), morpho);
+        await morpho.connect(deployer).liquidate(params, borrower, units(2_000), 0, "0x");
+      },
+      otherExits: [],
+      blanks: {
+        MARKET: [params],
+        CAP: [dollars(capUsd)],
+        MARKETS: [[steth.id, link.id]],
+        ROUTE_CAP: [2n ** 128n - 1n],
+      },
+    };
+  }
+
+  return [openMarket(steth, 210, 1_000_000), openMarket(link, 4, 400_000)];
+}
+
+/** A double of the vault, with an idle market, on Morpho Blue's own code. */
+export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
+  const world = await deployMetaMorpho(connection);
+  const { vault, address, morpho, usdc, steth, link, deployer } = world;
+  const collaterals = openMarkets(world);
+
+  await world.addIdleMarket(dollars(10 * LENT_USD));
+  await vault.setSupplyQueue([link.id, steth.id]);
+  await world.deposit(dollars(LENT_USD));
+  await vault.setSupplyQueue([steth.id, link.id]);
+
+  return {
+    world,
+    address,
+    owner: world.dao,
+    collaterals,
+    hasSharedLoans: false,
+    async addAdapters(steward, guardian) {
+      const adapter = await connection.ethers.deployContract("MetaMorphoVaultAdapter", [
+        address,
+        [steth.id, link.id],
+        steward,
+        guardian,
+      ]);
+      await vault.setCurator(adapter);
+
+      return { pause: adapter, collateral: adapter };
+    },
+    withdrawLent: (usd) => vault.connect(deployer).withdraw(dollars(usd), deployer, deployer),
+    // The owner of half the shares lends in the vault's name, borrows that back, and redeems at the higher share price.
+    async prepareLendersAttack(account) {
+      const pledgedUsd = 100_000;
+      const givenUsd = 257_999;
+      await vault.connect(deployer).transfer(account, (await vault.totalSupply()) / 2n);
+
+      return async () => {
+        await fund(usdc, account, dollars(givenUsd), morpho);
+        await morpho.connect(account).supply(steth.params, dollars(givenUsd), 0, vault, "0x");
+        await collaterals[0].supply(account, pledgedUsd);
+        await collaterals[0].borrow(account, givenUsd);
+        await vault.connect(account).withdraw(await vault.maxWithdraw(account), account, account);
+
+        return Number(await usdc.balanceOf(account)) / 1e6 - givenUsd - pledgedUsd - LENT_USD / 2;
+      };
+    },
+    governed: [vault],
+    handOver: null,
+    readSettings: () => vaultConfiguration(world),
+  };
+};
+
+/** A double of the vault on Morpho Blue's own code. It lends against wstETH directly, and through a MetaMorpho vault. */
+export const openVaultV2: Row<VaultV2> = async (connection) => {
+  const world = await deployVaultV2(connection);
+  const { vault, address, steth, link, capOf } = world;
+  const routeId = keccak256(AbiCoder.defaultAbiCoder().encode(["string", "address"], ["this", world.toV1]));
+
+  await world.addRoute(world.toV1);
+  await world.lend(steth, dollars(0.5 * LENT_USD));
+  await world.lend("v1", dollars(0.2 * LENT_USD));
+  await world.lend(link, dollars(0.3 * LENT_USD));
+
+  return {
+    world,
+    address,
+    owner: world.dao,
+    collaterals: openMarkets(world.v1),
+    hasSharedLoans: false,
+    async addAdapters(steward, guardian) {
+      const adapter = await connection.ethers.deployContract("MorphoVaultV2Adapter", [
+        address,
+        steward,
+        guardian,
+      ]);
+      await vault.setIsSentinel(adapter, true);
+
+      return { pause: adapter, collateral: adapter };
+    },
+    withdrawLent: (usd) =>
+      vault.connect(world.deployer).withdraw(dollars(usd), world.deployer, world.deployer),
+    governed: [vault],
+    handOver: null,
+    readSettings: () => Promise.all([capOf(steth), capOf(link), vault.absoluteCap(routeId)]),
+  };
+};
