@@ -249,7 +249,21 @@ export const deleveragerPolicyAbi = new Abi([
 
 export const collateralAdapterAbi = new Abi([
   "function collateralState(address target, address asset) view returns (((uint16 ltvBps, uint16 liquidationThresholdBps, uint128 supplyCap, uint128 borrowCap) parameters, uint16 liquidationBonusBps, bool held))",
+  "function quantise(address target, address asset, (uint16 ltvBps, uint16 liquidationThresholdBps, uint128 supplyCap, uint128 borrowCap) wanted, bool up) view returns ((uint16 ltvBps, uint16 liquidationThresholdBps, uint128 supplyCap, uint128 borrowCap))",
 ]);
+
+export const cometAdapterAbi = new Abi([
+  "error NotInForce(address comet)",
+  "error OtherCode(address built, address running)",
+  "function comet() view returns (address)",
+  "function configurator() view returns (address)",
+  "function executeLoosening(bytes32[] marketIds)",
+  "function factory() view returns (address)",
+  "function isVersionChanged() view returns (bool)",
+  "function tighten(bytes32[] marketIds)",
+]);
+
+export const cometConfiguratorAbi = new Abi(["function factory(address comet) view returns (address)"]);
 
 export const successorAbi = new Abi(["function predecessor() view returns (address)"]);
 

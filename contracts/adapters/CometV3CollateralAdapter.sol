@@ -5,14 +5,16 @@ import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollatera
 import {ICollateralSteward} from "../interfaces/ICollateralSteward.sol";
 import {IComet} from "../interfaces/comet/IComet.sol";
 import {ICometConfigurator} from "../interfaces/comet/ICometConfigurator.sol";
+import {ICometImplementations} from "../interfaces/comet/ICometImplementations.sol";
 import {ICometProxyAdmin} from "../interfaces/comet/ICometProxyAdmin.sol";
 import {IMarketAdminPermissionChecker} from "../interfaces/comet/IMarketAdminPermissionChecker.sol";
+import {CometBuilds} from "../libraries/adapters/CometBuilds.sol";
 import {CometMarket} from "../libraries/adapters/CometMarket.sol";
 import {MarketId} from "../types/MarketId.sol";
 
 /// @title CometV3CollateralAdapter
 /// @notice Writes a collateral's borrow factor and supply cap on one Compound v3 market. Is a market admin, obeys one
-/// steward, keeps no state.
+/// steward, keeps no copy of the market's values.
 ///
 /// The role came to Compound in November 2025; where it does not exist, nothing is adjustable. All markets of a chain share
 /// one market admin: `CometMarketAdmins` admits several.
@@ -26,6 +28,9 @@ import {MarketId} from "../types/MarketId.sol";
 /// - A write stages values in the Configurator and then upgrades the market to all that is staged. What somebody else has
 ///   staged would come into force with it: such a market is held (H6), and so is one whose factory is another than when
 ///   this adapter was deployed.
+/// - Markets share a factory, whose version the DAO can change without upgrading them. A write never installs that code:
+///   the market is held where `isVersionChanged` sees the change, and otherwise the write reverts with `OtherCode`. Both
+///   end when the DAO upgrades the market.
 /// - Held too: any pause of the market or of the collateral, and a borrow factor of 0, which are the guardian's or the DAO's.
 /// - An upgrade costs some 5M gas, so that a transaction has room for two. `tighten` and `executeLoosening` here call the
 ///   steward's for several collaterals, and upgrade once for all.
@@ -37,6 +42,8 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
 
     /// @notice Before a common upgrade somebody else has staged something, or after it something is still not in force.
     error NotInForce(address comet);
+    /// @notice The factory has built other code than the market runs. Only the DAO may install it.
+    error OtherCode(address built, address running);
 
     /// @notice Returns the Compound v3 market that this adapter acts on.
     IComet public immutable comet;
@@ -49,6 +56,10 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
     /// @notice Returns the steward, which alone may call `write`.
     address public immutable steward;
 
+    /// @dev The factory's version and the market's implementation at this adapter's last upgrade, or at its deployment.
+    bytes32 private _version;
+    address private _implementation;
+
     /// @dev The steward goes through several collaterals: what it stages counts as what stands, until the common upgrade.
     bool private transient _isStaging;
 
@@ -59,7 +70,7 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
         _;
         _isStaging = false;
         if (!_hasStaged()) return;
-        proxyAdmin.deployAndUpgradeTo(address(configurator), address(comet));
+        _rebuild();
         if (_hasStaged()) revert NotInForce(address(comet));
     }
 
@@ -74,6 +85,8 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
         proxyAdmin = newProxyAdmin;
         factory = newConfigurator.factory(address(newComet));
         steward = newSteward;
+        _version = CometBuilds.readVersion(factory);
+        _implementation = _readImplementation();
     }
 
     function write(address target, address asset, Parameters calldata next, uint32) external override {
@@ -101,7 +114,7 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
             });
         }
         if (movesCap) configurator.updateAssetSupplyCap(target, asset, next.supplyCap);
-        if (!_isStaging) proxyAdmin.deployAndUpgradeTo(address(configurator), target);
+        if (!_isStaging) _rebuild();
     }
 
     /// @notice `ICollateralSteward.tighten`, with one upgrade for all collaterals of this market. Anyone may call.
@@ -156,7 +169,32 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
             info.borrowCollateralFactor == 0 ||
             comet.isPaused(info.offset) ||
             configurator.factory(target) != factory ||
+            isVersionChanged() ||
             (!_isStaging && comet.isStaged(next));
+    }
+
+    /// @notice Whether the factory has another version than at this adapter's last upgrade or its deployment, while nobody
+    /// has upgraded the market since.
+    function isVersionChanged() public view returns (bool) {
+        return CometBuilds.readVersion(factory) != _version && _readImplementation() == _implementation;
+    }
+
+    function _rebuild() private {
+        // Interaction: only a build shows what the factory builds.
+        address running = _readImplementation();
+        proxyAdmin.deployAndUpgradeTo(address(configurator), address(comet));
+
+        // Check:
+        address built = _readImplementation();
+        if (!CometBuilds.isSameCode(built.code, running.code)) revert OtherCode(built, running);
+
+        // Effect:
+        _version = CometBuilds.readVersion(factory);
+        _implementation = built;
+    }
+
+    function _readImplementation() private view returns (address) {
+        return ICometImplementations(address(proxyAdmin)).getProxyImplementation(address(comet));
     }
 
     function _hasStaged() private view returns (bool) {

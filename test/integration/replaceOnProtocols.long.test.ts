@@ -112,8 +112,9 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
       .withArgs(later);
   });
 
-  it("on Compound v3 of 0.7.0", async () => {
-    const { address, configurator, proxyAdmin, base, weth, wbtc, deployer } = await deployComet(connection);
+  async function openComet() {
+    const market = await deployComet(connection);
+    const { address, configurator, proxyAdmin, base, weth, wbtc, deployer } = market;
     const toReserve = (one: typeof weth, decimals: number) => ({
       token: one.address,
       feed: one.feedAddress,
@@ -136,6 +137,37 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
         USDC: toReserve(base, 6),
       },
     });
+
+    return market;
+  }
+
+  it("on Compound v3 of 0.8.0, whose cuts then install no other version", async () => {
+    const { address, weth, comet, dao, factory } = await openComet();
+    const { replaced } = await replace("0.8.0", "CometV3CollateralAdapter", "PauseGuardian");
+    expect(replaced).to.include.members([...STEWARD, "CometV3CollateralAdapter"]);
+
+    await comet.connect(dao).pause(false, false, false, false, false);
+    await factory.setVersion(await ethers.deployContract("CometNextFactoryDouble"));
+
+    const steward = await aReplacing(connection, example).actAs("CollateralSteward");
+    const adapter = await ethers.getContractAt(
+      "CometV3CollateralAdapter",
+      example.addressOf("CometV3CollateralAdapter"),
+      steward,
+    );
+    const { liquidationThresholdBps, supplyCap, borrowCap } = (
+      await adapter.collateralState(address, weth.address)
+    ).parameters;
+    const cut = { ltvBps: 79_00, liquidationThresholdBps, supplyCap, borrowCap };
+
+    await expect(adapter.write(address, weth.address, cut, 0)).to.be.revertedWithCustomError(
+      adapter,
+      "OtherCode",
+    );
+  });
+
+  it("on Compound v3 of 0.7.0", async () => {
+    await openComet();
 
     const { titles } = await replace("0.7.0", "PauseGuardian", "CollateralSteward");
     expect(titles).to.contain("Upgrade the market").and.contain("Revoke the market admin's role");

@@ -9,9 +9,11 @@ import {CometDouble} from "./CometDouble.sol";
 /// beside it makes an upgrade cost as much.
 contract CometFactoryDouble {
     uint16 private constant IDLE = 12_000;
+    /// @dev The double stores its collaterals, which costs more than the real list in code.
+    uint16 private constant SAVED_PER_ASSET = 480;
 
     function clone(ICometConfigurator.Configuration calldata config) external virtual returns (address) {
-        _deployIdle(IDLE);
+        _deployIdle(IDLE - SAVED_PER_ASSET * uint16(config.assetConfigs.length));
         return address(new CometDouble(config));
     }
 
@@ -26,9 +28,10 @@ contract CometFactoryDouble {
     }
 }
 
-/// @notice A Configurator from before November 2025: it has no market admin to ask for.
+/// @notice A Configurator, and a proxy admin, from before November 2025: it has no market admin to ask for.
 contract CometOldConfiguratorDouble {
     mapping(address comet => address) public factory;
+    mapping(address comet => address) public getProxyImplementation;
 }
 
 /// @title CometConfiguratorDouble

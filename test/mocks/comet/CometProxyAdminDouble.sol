@@ -57,6 +57,10 @@ contract CometProxyAdminDouble is ICometProxyAdmin {
         }
         CometProxyDouble(payable(comet)).upgradeTo(CometConfiguratorDouble(configurator).deploy(comet));
     }
+
+    function getProxyImplementation(address comet) external view returns (address) {
+        return CometProxyDouble(payable(comet)).getImplementation();
+    }
 }
 
 /// @notice Says that it upgrades a market, and does not.

@@ -18,6 +18,11 @@ contract CometProxyDouble is ERC1967Proxy {
         ERC1967Utils.upgradeToAndCall(implementation, "");
     }
 
+    /// @dev The real proxy answers its admin alone.
+    function getImplementation() external view returns (address) {
+        return _implementation();
+    }
+
     /// @dev The double has nothing to initialise: a market of its starts at zero.
     function _unsafeAllowUninitialized() internal pure override returns (bool) {
         return true;

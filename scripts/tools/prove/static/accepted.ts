@@ -12,6 +12,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   assembly: {
     "Compiled._create": "Solidity cannot deploy code that was read from a file. It runs only in tests.",
+    "CometBuilds._skipEqualWords": "Compares 24 KB of code word by word, and only reads.",
     "GovernorRehearsal._stopIfStatic": "Reverts with bytes that it has just put together.",
     "CompoundV2Market.tryRead":
       "Copies one word of a getter's answer, so that a broken market cannot use up its caller's gas.",
@@ -190,6 +191,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
   "reentrancy-benign": {
+    "CometV3CollateralAdapter._rebuild":
+      "Notes what the upgrade has installed. Compound's proxy admin and factory are trusted.",
     "SuccessorCaps.takeOver, SuccessorDeleverager.takeOver, SuccessorGuardian.takeOver":
       "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which call nobody back.",
     "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
@@ -302,6 +305,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A route of another kind lacks the getter, and reverts; an answer that is not one word counts as none.",
     "SafePauseAdapter._isPaused":
       "Asks whatever the Safe's owners named, by their own calldata; an answer that is not one word is refused.",
+    "CometBuilds.readVersion": "An older factory lacks the getter, and only a change of the answer counts.",
     "CometMarket.tryFlags":
       "Markets of older versions lack the getter, and revert; an answer that is not one word counts as none.",
   },
