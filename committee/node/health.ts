@@ -2,6 +2,7 @@ import { describeNoEndpoint, listMachineProblems, showResults, toChecks } from "
 import type { ChainHealth, Problems } from "./chain-health.ts";
 import { bondAdvice, isBondSafe } from "../jobs/ledger/bonds.ts";
 import { shortId } from "../jobs/ledger/types.ts";
+import { isFault } from "../jobs/hooks/due.ts";
 import type { HooksState } from "../jobs/hooks/turns.ts";
 import type { KeepingState } from "../jobs/ledger/ledger-keeper.ts";
 import type { GasAccount, VitalsState } from "./vitals.ts";
@@ -129,7 +130,7 @@ function problemOfScores({ scores, aggregate }: RoundRecord): string | false {
 
 /** Acts that were due, that nobody made, and why: by reason, since one often concerns many markets. */
 function problemOfHooks({ failure, undone }: HooksState): string | false {
-  const reasons = [...Map.groupBy(undone, ({ refusal }) => refusal)].map(([reason, acts]) => {
+  const reasons = [...Map.groupBy(undone.filter(isFault), ({ refusal }) => refusal)].map(([reason, acts]) => {
     const names = acts.map(({ act, marketId }) => `${act} of ${shortId(marketId)}`);
     return `${names.join(", ")}: ${ended(reason)}`;
   });

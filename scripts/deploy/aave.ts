@@ -66,6 +66,7 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
     feeds,
     pools: [addressOf(pool), ...otherPools],
     addressesProvider: addressOf(provider),
+    keepsWholeTokens: true,
     // Another list of lent assets takes another adapter.
     revise: ({ [PAUSER]: pauser }) => {
       const hasLent = parameters.lent !== undefined || (pauser?.constructorArguments.length ?? 0) > TWO_WORDS;

@@ -13,6 +13,7 @@ import { checkCode } from "./check-code.ts";
 import { checkRoles, eventsOf, reviewedRoles } from "./check-roles.ts";
 import type { CheckInput } from "./check-roles.ts";
 import { differencesOf } from "./differences.ts";
+import { askChain, findFineSteps, roundByAdapter } from "./fine-steps.ts";
 import type { KnownFault } from "./known-faults.ts";
 import { addressOf, openSteps } from "./plan.ts";
 import type { EventsOf } from "./protocol.ts";
@@ -127,6 +128,13 @@ const checkMarket = async (
   ...(await checkPolicy("guardian", guardian, marketId, policies.guardian)),
 ];
 
+/** The steps are tried once the policy is live, because its adapter may not stand before that. */
+async function checkCollateral({ breakwater, plan }: CheckInput, market: AnyBreakwater["markets"][number]) {
+  const differences = await checkMarket(breakwater, market);
+
+  return differences.length > 0 ? differences : findFineSteps(market, roundByAdapter(askChain(plan)));
+}
+
 type Part = readonly [what: string, compare: () => Promise<readonly string[]>];
 
 /** Each asset's policy, that nobody else has one, and that the steward has not taken a cap over. */
@@ -187,7 +195,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
     ["committee", () => checkCommittee(input)],
     ["list of markets", async () => differencesOf(ids, await oracle.marketIds(), "markets")],
     ...markets.map(
-      (market) => [`market and policies of ${market.symbol}`, () => checkMarket(breakwater, market)] as const,
+      (market) => [`market and policies of ${market.symbol}`, () => checkCollateral(input, market)] as const,
     ),
     ...pools.map((market) => {
       const what =

@@ -138,6 +138,7 @@ export async function onComet(
     pools: [addresses.market],
     lossFeed: "CometLossFeed",
     reader: "comet",
+    keepsWholeTokens: true,
     revise: (recorded) => revise(market, recorded),
     createAdapters: (plan, masters) => createAdapters(plan, market, masters, obeys),
     checkMarkets: (markets) => checkMarkets(market, markets),
@@ -251,7 +252,7 @@ function pauserSteps({ admin, addresses, comet, configurator }: Market, adapter:
     grantOf(
       [
         "Upgrade the market",
-        "that brings the pause guardian into force, with all else that is staged in the Configurator",
+        "that brings the pause guardian into force, with all else that is staged in the Configurator, and the version that its factory builds",
       ],
       admin,
       ABI.at(addresses.proxyAdmin).deployAndUpgradeTo(addresses.configurator, addresses.market),

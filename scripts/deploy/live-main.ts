@@ -1,8 +1,9 @@
 import type { SigningKey } from "ethers";
 import { DeployError, createSender, waitForFinality } from "./chain.ts";
 import type { CheckInput } from "./check-roles.ts";
-import { checkDeployment } from "./check.ts";
+import { checkDeployment, checkPolicy } from "./check.ts";
 import { askParties } from "./dao-proposal.ts";
+import { refuseFineSteps } from "./fine-steps.ts";
 import { planLive } from "./live.ts";
 import type { LivePlan } from "./live.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -44,6 +45,7 @@ export async function change(
     const { steps, waiting } = live;
     const voted = (await deployment.breakwater.canceller?.findOpenCalls()) ?? [];
     await deployment.input.protocol.checkMarkets(await withoutPolicy(deployment));
+    await refuseFineSteps(deployment, await listChangedStewards(deployment));
     await rehearseChanges(deployment, live);
     if (sent === 0) await showPlan(deployment, steps, voted);
     if (sent === 0 && steps.length + voted.length > 0)
@@ -69,6 +71,7 @@ export async function change(
     if (left.length + waiting.length + voted.length > 0) return;
     if (sent > 0) await waitForFinality(deployment.chain);
     differing = sent > 0 ? await showDifferences(deployment) : differing;
+    if (differing > 0) await refuseFineSteps(deployment, deployment.breakwater.markets);
     if (differing > 0) throw new DeployError(CANNOT_MEND);
     say(`Everything stands as planned. ${deployment.folder}/ has the addresses.`);
     return;
@@ -100,6 +103,15 @@ export async function rehearseChanges(
       throw new DeployError(`${title} would fail in the timelock. ${tried} Correct the file.`);
     if (!tried.startsWith("Tried")) say(tried);
   }
+}
+
+/** Markets whose steward is to get another policy. A fault of one that stays holds up no other change. */
+async function listChangedStewards({ breakwater: { markets, steward } }: OpenDeployment) {
+  const differences = await Promise.all(
+    markets.map((market) => checkPolicy("steward", steward, market.marketId, market.steward)),
+  );
+
+  return markets.filter((_, index) => differences[index]?.length !== 0);
 }
 
 /** Markets that have no policy yet, or one through another adapter. */

@@ -1,6 +1,7 @@
 import { Wallet, computeAddress } from "ethers";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { checkBounds } from "./bounds.ts";
+import { refuseFineSteps } from "./fine-steps.ts";
 import { DeployError, createSender, readKey, waitForFinality } from "./chain.ts";
 import type { deployCommand, InputOf } from "./commands.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
@@ -91,6 +92,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   await protocol.checkMarkets(
     open.some(({ title }) => title.startsWith("Set the policies")) ? deployment.breakwater.guarded : [],
   );
+  await refuseFineSteps(deployment, markets);
   await showPlan(deployment, open, deployment.breakwater.canceller?.activation);
   for (const sentence of await deployment.advice()) say(sentence);
   if (open.length === 0) {

@@ -9,6 +9,7 @@ import { checkBounds } from "./bounds.ts";
 import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { MarketInput } from "./core.ts";
 import { CREATE2_FACTORY, CREATE2_FACTORY_CODE } from "./create2-factory.ts";
+import { findFineSteps, roundByAdapter } from "./fine-steps.ts";
 import { newestAnswer } from "./listings.ts";
 import { ParametersError, horizonProblem, problemsIn } from "./parameters.ts";
 import { Plan, addressOf, openSteps } from "./plan.ts";
@@ -98,6 +99,11 @@ async function rehearseAdapters(own: OwnPlan): Promise<string | null> {
       .map((lack) => `After the grants ${lack}: change the policy or the grants.`),
   ];
   if (problems.length > 0) throw new ParametersError(problems.join(" "));
+
+  const found = await Promise.all(breakwater.markets.map((one) => findFineSteps(one, roundByAdapter(ask))));
+  const fineSteps = found.flat();
+  if (fineSteps.length > 0) throw new ParametersError(`${fineSteps.join(". ")}.`);
+
   return null;
 }
 

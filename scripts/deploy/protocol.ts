@@ -24,6 +24,8 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   readonly contracts: Readonly<Record<string, BaseContract>>;
   /** Only its script knows how roles are granted on it, so `deploy` makes no first deployment there. */
   readonly isDeployedByScript?: true;
+  /** Its caps count whole tokens, so a smaller step of the steward moves nothing. */
+  readonly keepsWholeTokens?: true;
   /** Contracts that stand otherwise than the record says: one that is shared with others, or an adapter that must be replaced. */
   revise?(
     recorded: Readonly<Record<string, KnownContract>>,

@@ -1,5 +1,5 @@
 import type { Rpc } from "../../chain/rpc.ts";
-import { actsDue, capActsDue, cappedAssets } from "../../jobs/hooks/due.ts";
+import { actsDue, capActsDue, cappedAssets, isFault } from "../../jobs/hooks/due.ts";
 import { hookContracts } from "../../jobs/hooks/turns.ts";
 import type { DueAct, HookContracts } from "../../jobs/hooks/due.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
@@ -37,10 +37,10 @@ export async function diagnoseHooks(
     const deps = { contracts, rpc, signal };
     for (const { id } of roster.markets) due.push(...(await actsDue(id, deps)));
     for (const id of await cappedAssets(deps)) due.push(...(await capActsDue(id, deps)));
-    const tell = ({ act, marketId }: DueAct): string => `${act} of ${shortId(marketId)}`;
-    const refused = due.filter(({ refusal }) => refusal !== null);
-    if (refused.length > 0)
-      throw new Error(refused.map((one) => `${tell(one)}: ${String(one.refusal)}`).join("; "));
+    const tell = ({ act, marketId, refusal }: DueAct): string =>
+      `${act} of ${shortId(marketId)}${refusal === null ? "" : `: ${refusal}`}`;
+    const refused = due.filter(isFault);
+    if (refused.length > 0) throw new Error(refused.map(tell).join("; "));
     return due.length === 0 ? "nothing" : due.map(tell).join(", ");
   };
   await check("hooks due", readDue);

@@ -8,6 +8,8 @@ import type { HookAction } from "./actions.ts";
 import { ACTS, RAISE_REFUSED, actsDue, capActsDue, cappedAssets, contractOf } from "./due.ts";
 import type { Act, DueAct, HookDeps } from "./due.ts";
 import { fitCall } from "./gas-limit.ts";
+import type { Group } from "./gas-limit.ts";
+import { canShareRebuild, findRebuilders } from "./rebuilds.ts";
 
 /** An act that stays undone, and why. */
 export interface UndoneAct extends DueAct {
@@ -35,17 +37,34 @@ export async function callHooks(listed: readonly Hex[], round: bigint, deps: Hoo
       await Promise.all(ids.slice(next, next + MARKETS_AT_ONCE).map(lookAtOne));
   };
   await lookAt(marketIds);
+
   const sent: SentBatch[] = [];
+  const sendGroup = async (act: Act, { marketIds: ids, rebuilder }: Group): Promise<void> => {
+    if (ids.length === 0 || sent.at(-1)?.outcome === "stopped") return;
+
+    const batch = await sendBatch(act, { marketIds: ids, rebuilder }, round, deps);
+    sent.push(batch);
+    if (batch.outcome === "stopped") return;
+
+    await lookAt(batch.marketIds);
+    await sendGroup(act, { marketIds: ids.slice(batch.marketIds.length), rebuilder });
+    if (rebuilder === null || batch.outcome === "mined" || batch.marketIds.length === 1) return;
+
+    // A shared rebuild fails as a whole. It is tried again only without the markets that are refused by now. If there
+    // are none, the steward itself is called, in which each market fails alone.
+    const left = groupDue(act, batch.marketIds, dueOf).flat();
+    await sendGroup(act, {
+      marketIds: left,
+      rebuilder: left.length < batch.marketIds.length ? rebuilder : null,
+    });
+  };
+
   for (const act of deps.dryRun ? [] : ACTS) {
-    for (let left of groupDue(act, marketIds, dueOf)) {
-      while (left.length > 0 && sent.at(-1)?.outcome !== "stopped") {
-        const batch = await sendBatch(act, left, round, deps);
-        sent.push(batch);
-        left = left.slice(batch.marketIds.length);
-        if (batch.outcome !== "stopped") await lookAt(batch.marketIds);
-      }
+    for (const due of groupDue(act, marketIds, dueOf)) {
+      for (const group of await groupByRebuilder(act, due, deps)) await sendGroup(act, group);
     }
   }
+
   const undone: readonly UndoneAct[] = marketIds
     .flatMap((id) => dueOf.get(id) ?? [])
     .map((due) => ({ ...due, refusal: due.refusal ?? whyNot(due, sent) }));
@@ -66,6 +85,15 @@ function groupDue(
   const due = marketIds.filter((id) => has(id, null));
 
   return [due.filter((id) => !has(id, RAISE_REFUSED)), due.filter((id) => has(id, RAISE_REFUSED))];
+}
+
+async function groupByRebuilder(act: Act, marketIds: readonly Hex[], deps: HookDeps): Promise<Group[]> {
+  if (marketIds.length < 2 || !canShareRebuild(act)) return [{ marketIds, rebuilder: null }];
+
+  const rebuilders = await findRebuilders(contractOf(act, deps.contracts).target, marketIds, deps);
+  const groups = Map.groupBy(marketIds, (_, index) => rebuilders[index] ?? null);
+
+  return [...groups].map(([rebuilder, ids]) => ({ marketIds: ids, rebuilder }));
 }
 
 /** Why an act that the contracts would take was not made. */
@@ -89,12 +117,12 @@ export interface SentBatch {
 
 /**
  * Calls an act for as many of the markets, from the first on, as one transaction may hold. Where the endpoint's cap on a
- * transaction's fee is in the way, it halves the batch, and for a single market it gives up the margin of gas.
+ * transaction's fee is in the way, it halves the batch, and for a single market it gives up the margin of gas. A shared
+ * rebuild gives up its margin first, because each half pays for the rebuild again.
  */
-async function sendBatch(act: Act, all: readonly Hex[], round: bigint, deps: HookDeps): Promise<SentBatch> {
-  const { marketIds, data, limits, refusal } = await fitCall(act, all, deps);
+async function sendBatch(act: Act, group: Group, round: bigint, deps: HookDeps): Promise<SentBatch> {
+  const { marketIds, to, data, limits, refusal } = await fitCall(act, group, deps);
   const batch = { act, marketIds, actions: [] };
-  const to = contractOf(act, deps.contracts).target;
   let reason = refusal ?? "";
 
   for (const gas of limits) {
@@ -106,8 +134,10 @@ async function sendBatch(act: Act, all: readonly Hex[], round: bigint, deps: Hoo
       if (!isOverFeeCap(error)) return { ...batch, outcome: "stopped", reason };
     }
 
-    if (marketIds.length > 1)
-      return sendBatch(act, marketIds.slice(0, Math.ceil(marketIds.length / 2)), round, deps);
+    if (marketIds.length > 1 && (group.rebuilder === null || gas === limits.at(-1))) {
+      const half = marketIds.slice(0, Math.ceil(marketIds.length / 2));
+      return sendBatch(act, { ...group, marketIds: half }, round, deps);
+    }
   }
   return { ...batch, outcome: "refused", reason };
 }

@@ -1,55 +1,21 @@
 import { readAllLogs } from "../../chain/logs.ts";
-import { quantity } from "../../chain/rpc.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Outgoing, SendResult } from "../../chain/send.ts";
 import { capsAbi, guardianAbi, oracleAbi, stewardAbi } from "../../lib/abi.ts";
-import type { Call, Said, View } from "../../lib/calls.ts";
+import type { Said, View } from "../../lib/calls.ts";
 import type { Clock } from "../../lib/clock.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { answerIn, decodeResults, encodeAggregate3 } from "../../chain/views.ts";
-import type { Answers } from "../../chain/views.ts";
+import { answerIn } from "../../chain/views.ts";
 import { capSights, isSampleDue, isWorthACall } from "./caps.ts";
 import type { Subject } from "./actions.ts";
+import { callOf, contractOf } from "./acts.ts";
+import type { Act, HookContracts } from "./acts.ts";
+import { decodeAnswers, simulate } from "./pending.ts";
+import { explainNoRebuild } from "./rebuilds.ts";
+import { UNREADABLE, findStuckMoves } from "./stuck.ts";
 
-/** What anyone may call, in the order in which one pass calls it: what protects first, what gives back last. */
-export const ACTS = [
-  "tighten",
-  "trigger",
-  "lowerThreshold",
-  "update",
-  "queueLoosening",
-  "executeLoosening",
-] as const;
-export type Act = (typeof ACTS)[number];
-
-export interface HookContracts {
-  /** CollateralSteward and PauseGuardian; null where nobody here calls it. */
-  readonly steward: Hex | null;
-  readonly guardian: Hex | null;
-  /** TrailingCaps; absent or null where nobody here calls it. */
-  readonly caps?: Hex | null;
-  readonly oracle: Hex;
-  readonly multicall: Hex;
-}
-
-/** The call of an act for some markets. */
-export function callOf(act: Act, marketIds: readonly Hex[], contracts: HookContracts): Call {
-  const { target } = contractOf(act, contracts);
-  if (act === "trigger") return guardianAbi.at(target).trigger(marketIds);
-  return act === "update" ? capsAbi.at(target).update(marketIds) : stewardAbi.at(target)[act](marketIds);
-}
-
-/** Whom an act is asked of. */
-export function contractOf(act: Act, { steward, guardian, caps = null }: HookContracts) {
-  const [by, abi, target] =
-    act === "trigger"
-      ? (["guardian", guardianAbi, guardian] as const)
-      : act === "update"
-        ? (["caps", capsAbi, caps] as const)
-        : (["steward", stewardAbi, steward] as const);
-  if (target === null) throw new RangeError(`No contract is configured for ${act}.`);
-  return { by, abi, target };
-}
+export { ACTS, callOf, contractOf } from "./acts.ts";
+export type { Act, HookContracts } from "./acts.ts";
 
 /** What the calls of the hooks are given. */
 export interface HookDeps {
@@ -78,7 +44,11 @@ export interface DueAct {
   readonly marketId: Hex;
   /** Why it cannot be done; null where it can. */
   readonly refusal: string | null;
+  /** The protocol keeps this move for its owner, as a vault keeps the raise of a cap. It is reported, but is no fault. */
+  readonly isLeftToOwner?: true;
 }
+
+export const isFault = ({ refusal, isLeftToOwner }: DueAct): boolean => refusal !== null && !isLeftToOwner;
 
 /** The assets whose caps trail their usage. The oracle need not list them. */
 export async function cappedAssets({ rpc, contracts, signal }: LookDeps): Promise<readonly Hex[]> {
@@ -112,18 +82,17 @@ export async function actsDue(marketId: Hex, deps: LookDeps): Promise<readonly D
     ...(steward === null ? [] : await stewardActsDue(marketId, deps)),
     ...(guardian === null ? [] : await guardianActsDue(marketId, deps)),
   ];
-  return due.map(([act, refusal]) => ({ act, marketId, refusal }));
+  return due.map(({ act, ...rest }) => ({ act, marketId, ...rest }));
 }
 
-/** An act, and why it cannot be done; null where it can. */
-type Due = readonly [act: Act, refusal: string | null];
-const UNREADABLE = "the protocol cannot be read";
+type Due = Omit<DueAct, "marketId">;
+
 const REFUSED = "the protocol refuses the change";
 export const RAISE_REFUSED = "the protocol refuses the raise";
 
-/** ICollateralSteward.Move and, of ICollateralSteward.Reason, what a call can still change. */
+/** ICollateralSteward.Move and, of ICollateralSteward.Reason, what decides about a call. */
 const MOVE = { tighten: 1n, announce: 2n, lower: 3n, loosen: 4n } as const;
-const MOVE_REASON = { none: 0n, notQueued: 15n, expired: 17n } as const;
+const MOVE_REASON = { none: 0n, held: 3n, notQueued: 15n, expired: 17n } as const;
 
 type StewardSight = NonNullable<ReturnType<typeof stewardSight>>;
 
@@ -147,8 +116,11 @@ const PROMISES: Readonly<Record<Exclude<Act, "trigger" | "update">, (sight: Stew
  * where it stood at 1 before: then it is due unless somebody has called since the score's round.
  */
 async function stewardActsDue(marketId: Hex, deps: LookDeps): Promise<readonly Due[]> {
+  const { target } = contractOf("tighten", deps.contracts);
+  const explain = (act: Act) => explainNoRebuild({ steward: target, act, marketId }, deps);
+
   // `baselinesOf` changes where somebody else wrote a value. Stewards of earlier releases lack it: it reverts both times.
-  const steward = stewardAbi.at(contractOf("tighten", deps.contracts).target);
+  const steward = stewardAbi.at(target);
   const views = [
     steward.preview(marketId),
     steward.stateOf(marketId),
@@ -157,38 +129,45 @@ async function stewardActsDue(marketId: Hex, deps: LookDeps): Promise<readonly D
   const tightening = await rehearse("tighten", marketId, views, deps);
   const [before, then] = [stewardSight(tightening.before), stewardSight(tightening.after)];
   if (tightening.before[1] === null) return []; // It has no policy for this market.
-  if (before === null || then === null) return [["tighten", UNREADABLE]];
+  if (before === null || then === null) return [{ act: "tighten", refusal: UNREADABLE }];
+
   const due: Due[] = [];
   if (!tightening.changes && PROMISES.tighten(before)) {
-    due.push(["tighten", REFUSED]);
+    due.push({ act: "tighten", refusal: (await explain("tighten")) ?? REFUSED });
   } else if (tightening.changes || (then.row === 1n && !(await isLookedAt(marketId, deps)))) {
-    due.push(["tighten", null]);
+    due.push({ act: "tighten", refusal: null });
   }
+
+  // A freeze holds a market too, but that is somebody's decision about it.
+  const hold = then.outlooks[0]?.reason === MOVE_REASON.held ? await explain("tighten") : null;
+  if (hold !== null) due.push({ act: "tighten", refusal: hold });
+
   // Of a queued opening of eMode categories only a rehearsal tells whether its time has come, or has passed.
   const mayOpen = then.opening !== 0n && then.eModesOpenAt !== 0n;
   for (const act of ["lowerThreshold", "queueLoosening", "executeLoosening"] as const) {
     const isPromised = PROMISES[act](then);
     if (!isPromised && !(mayOpen && act !== "lowerThreshold")) continue;
     const { changes } = await rehearse(act, marketId, views, deps);
-    if (changes || isPromised) due.push([act, changes ? null : REFUSED]);
+    if (changes || isPromised) due.push({ act, refusal: changes ? null : ((await explain(act)) ?? REFUSED) });
   }
-  return due;
+
+  return [...due, ...(await findStuckMoves(target, marketId, then, deps))];
 }
 
 type Steward = ReturnType<typeof stewardAbi.at>;
 type Guardian = ReturnType<typeof guardianAbi.at>;
 
 /** What the steward's views say of one market. */
-function stewardSight([preview, state]: readonly [
+function stewardSight([preview, state, baselines]: readonly [
   Said<Steward["preview"]>,
   Said<Steward["stateOf"]>,
-  unknown,
+  Said<Steward["baselinesOf"]>,
 ]) {
   if (!preview || !state) return null;
   const [outlooks, closing, opening] = preview;
   /** Rounds in a row above the band that the slow parameters follow; from when a queued opening may be executed, or 0. */
   const { row, eModesOpenAt } = state;
-  return { outlooks, closing, opening, row, eModesOpenAt };
+  return { outlooks, closing, opening, row, eModesOpenAt, state, baselines };
 }
 
 /** Whether the steward was asked about a market since the block that its score speaks of: each call leaves an event. */
@@ -234,7 +213,7 @@ async function guardianActsDue(marketId: Hex, deps: LookDeps): Promise<readonly 
   const views = [preview(marketId), stateOf(marketId), authorityUntil(marketId), policyOf(marketId)] as const;
   const rehearsal = await rehearse("trigger", marketId, views, deps);
   const [before, after] = [guardianSight(rehearsal.before), guardianSight(rehearsal.after)];
-  if (before === null || after === null) return [["trigger", UNREADABLE]];
+  if (before === null || after === null) return [{ act: "trigger", refusal: UNREADABLE }];
   const { reason, silence } = before;
   const raises = after.current > before.current;
   const counts = after.lastRound > before.lastRound;
@@ -243,8 +222,8 @@ async function guardianActsDue(marketId: Hex, deps: LookDeps): Promise<readonly 
   const isRefused = reason === RAISE_REASON.none && !raises;
   const refusal = isRefused ? RAISE_REFUSED : (HELD.get(reason) ?? (await warnOfSilence(before, deps)));
   return [
-    ...(isDue ? [["trigger", null] as const] : []),
-    ...(refusal === undefined ? [] : [["trigger", refusal] as const]),
+    ...(isDue ? [{ act: "trigger", refusal: null } as const] : []),
+    ...(refusal === undefined ? [] : [{ act: "trigger", refusal } as const]),
   ];
 }
 
@@ -280,12 +259,6 @@ function guardianSight([preview, state, authorityUntil, policy]: readonly [
 }
 
 /**
- * Most that one transaction may use (EIP-7825), and most that an endpoint which holds to it takes for a call. One market
- * gets at most 8M of it.
- */
-const GAS = 1n << 24n;
-
-/**
  * Makes a call for one market where it leaves nothing behind. One market a request: it can burn no other's gas. The
  * previews alone show neither that a round must be counted nor that the protocol will refuse. Resolves with what the
  * contract says before the call and behind it, by view, null for one that reverts; and whether any of it changes.
@@ -294,16 +267,11 @@ async function rehearse<Views extends readonly View[] | []>(
   act: Act,
   marketId: Hex,
   views: Views,
-  { rpc, contracts, signal }: LookDeps,
+  deps: LookDeps,
 ) {
-  const { multicall } = contracts;
-  const data = encodeAggregate3([...views, callOf(act, [marketId], contracts), ...views]);
-  const answer = await rpc.callPending({ to: multicall, data, gas: quantity(GAS) }, signal);
-  const results = decodeResults(answer, 2 * views.length + 1, { multicall, blockHash: "0x" });
+  const results = await simulate([...views, callOf(act, [marketId], deps.contracts), ...views], deps);
   const [before, after] = [results.slice(0, views.length), results.slice(views.length + 1)];
-  const decode = (said: typeof results) =>
-    said.map(({ ok, data: words }, index) => (ok ? views[index]?.decode(words) : null)) as Answers<Views>;
   const changes = before.some(({ data: words }, index) => words !== after[index]?.data);
-  const standing = decode(before);
-  return { before: standing, after: changes ? decode(after) : standing, changes };
+  const standing = decodeAnswers(views, before);
+  return { before: standing, after: changes ? decodeAnswers(views, after) : standing, changes };
 }

@@ -1,13 +1,22 @@
 import { ChainError } from "../../chain/errors.ts";
+import { mayLackGas } from "../../chain/gas-wallet.ts";
 import { revertIn } from "../../consensus/oracle.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { callOf } from "./due.ts";
 import type { Act, HookDeps } from "./due.ts";
 
+/** Markets that may share a transaction. */
+export interface Group {
+  readonly marketIds: readonly Hex[];
+  /** The adapter that calls the steward for them, and rebuilds their pool once; null for a call of the hook itself. */
+  readonly rebuilder: Hex | null;
+}
+
 /** The call of an act for some markets. */
 export interface FittedCall {
   readonly marketIds: readonly Hex[];
+  readonly to: Hex;
   readonly data: Hex;
   /** The gas limits to try: the second, if there is one, is the estimate without a margin. None with a refusal. */
   readonly limits: readonly bigint[];
@@ -30,23 +39,29 @@ const MARGIN_GAS = 100_000n;
 const CAPS_MARGIN_GAS = 300_000n;
 
 /** Halves the batch until the contract takes it within `maxGas`, and asks the chain how much gas it needs. */
-export async function fitCall(act: Act, all: readonly Hex[], deps: HookDeps): Promise<FittedCall> {
+export async function fitCall(
+  act: Act,
+  { marketIds: all, rebuilder }: Group,
+  deps: HookDeps,
+): Promise<FittedCall> {
   const { address, maxGas, contracts } = deps;
   const gas = maxGas < MOST_EXECUTION_GAS ? maxGas : MOST_EXECUTION_GAS;
 
   for (let count = Math.min(all.length, MOST_MARKETS); ; count = Math.ceil(count / 2)) {
     const marketIds = all.slice(0, count);
     const { target, data } = callOf(act, marketIds, contracts);
-    const call = { from: address, to: target, data, gas: quantity(gas) };
+    const to = count > 1 ? (rebuilder ?? target) : target;
+    const call = { from: address, to, data, gas: quantity(gas) };
 
     const refusal = await findRefusal(call, deps);
-    if (refusal !== null && count === 1) return { marketIds, data, limits: [], refusal };
+    if (refusal !== null && count === 1) return { marketIds, to, data, limits: [], refusal };
     if (refusal !== null) continue;
 
     const estimate = (await estimateGas(call, deps)) ?? gas;
     if (estimate <= LEAVES_OUT_GAS || count === 1)
       return {
         marketIds,
+        to,
         data,
         limits: listLimits(estimate, computeMargin(act, estimate, count), maxGas),
         refusal,
@@ -60,9 +75,10 @@ async function findRefusal(call: object, { rpc, signal }: HookDeps): Promise<str
     return null;
   } catch (error) {
     const revert = revertIn(error);
-    if (revert === null) throw error;
+    if (revert !== null) return `the contract refuses the call: ${revert}`;
+    if (mayLackGas(error)) return 'the call needs more gas than "hooks.maxGas"';
 
-    return `the contract refuses the call: ${revert}`;
+    throw error;
   }
 }
 

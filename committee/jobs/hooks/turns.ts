@@ -16,6 +16,7 @@ import { KeepingError } from "../../lib/errors.ts";
 import type { HookAction } from "./actions.ts";
 import { callHooks } from "./call-hooks.ts";
 import type { SentBatch, UndoneAct } from "./call-hooks.ts";
+import { isFault } from "./due.ts";
 import type { HookContracts, HookDeps } from "./due.ts";
 
 interface HookTurnsDeps {
@@ -118,8 +119,8 @@ export class HookTurns extends Turns {
       return undone;
     };
     let undone = await callAfter(rank);
-    if (undone.length > 0) undone = await callAfter(members + 1 - rank);
-    metrics.set("breakwater_hooks_undone", undone.length);
+    if (undone.some(isFault)) undone = await callAfter(members + 1 - rank);
+    metrics.set("breakwater_hooks_undone", undone.filter(isFault).length);
     for (const { act, marketId, refusal: reason } of undone) {
       const fields = { event: "hooks.undone", round: round.toString(), act, marketId, reason };
       log.warn(fields, "What the score asks for is not done, by anybody.");
@@ -127,7 +128,7 @@ export class HookTurns extends Turns {
     this.#state = { ...this.#state, undone, round };
     log.info({ event: "hooks.finished", round: round.toString() }, "Steward and guardian seen to.");
     return (
-      undone.length > 0 &&
+      undone.some(isFault) &&
       lastSent.some(({ outcome, txHash }) => outcome === "stopped" || txHash === undefined)
     );
   }

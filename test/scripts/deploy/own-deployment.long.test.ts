@@ -7,17 +7,17 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { deploymentSchema } from "../../../committee/commands/deployment.ts";
+import { RUNG } from "../../../contracts/testing/worlds.ts";
 import { deploySimpleLender } from "../../../docs/example/test/worlds.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
 import { fitToCommittee } from "../../../scripts/deploy/bounds.ts";
 import { deployOnMarket } from "../../../scripts/deploy/breakwater.ts";
-import { checkDeployment } from "../../../scripts/deploy/check.ts";
 import type { MarketInput } from "../../../scripts/deploy/core.ts";
 import { committeeOf } from "../../../scripts/deploy/network-parameters.ts";
-import { openDeployment } from "../../../scripts/deploy/open.ts";
 import { readParameters } from "../../../scripts/deploy/parameters.ts";
 import { callOf } from "../../../scripts/deploy/plan.ts";
 import { DEVELOPER } from "../../../scripts/dev/accounts.ts";
+import { findDifferences } from "../../fixtures/findDifferences.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -89,24 +89,6 @@ const failureOf = (input: MarketInput): Promise<string> =>
     (error: unknown) => (error as Error).message,
   );
 
-async function findDifferences(parametersFile: string): Promise<readonly string[]> {
-  const server = await serveRpc(connection.provider, 0);
-  const {
-    input,
-    chain,
-    fromBlock = 0,
-    ...deployment
-  } = await openDeployment(parametersFile, `http://127.0.0.1:${server.port}`, undefined);
-
-  const found: string[] = [];
-  for await (const { differences } of checkDeployment({ ...input, ...deployment, rpc: chain.rpc, fromBlock }))
-    found.push(...differences);
-
-  chain.rpc.close();
-  await server.close();
-  return found;
-}
-
 describe("deployOnMarket", () => {
   const home = process.cwd();
   const load = () => networkHelpers.loadFixture(aLender);
@@ -120,6 +102,28 @@ describe("deployOnMarket", () => {
     const folder = process.cwd();
     process.chdir(home);
     rmSync(folder, { recursive: true });
+  });
+
+  it("refuses a step that is finer than the lender's unit before the first transaction", async () => {
+    const own = await load();
+    const input = await inputFor(own);
+    const lender = await ethers.deployContract("RatioLender");
+    await lender.set(own.asset, { ltv: 80, threshold: 85, isListed: true, isStopped: false, hasRole: true });
+
+    const market: MarketInput["market"] = {
+      ...input.market,
+      target: await lender.getAddress(),
+      createAdapters: (plan, { steward, guardian }) => {
+        const adapter = plan.create("RatioLenderAdapter", [lender, steward, guardian, 100, RUNG.freeze]);
+        return { collateralAdapter: adapter, pauseAdapter: adapter, grants: [] };
+      },
+    };
+    const nonce = await deployer!.getNonce();
+
+    expect(await failureOf({ ...input, market })).to.contain(
+      "steward.PEARL.ltv.tightenStepBps (99) is finer",
+    );
+    expect(await deployer!.getNonce()).to.equal(nonce);
   });
 
   const refusals: readonly (readonly [
@@ -172,21 +176,21 @@ describe("deployOnMarket", () => {
     const record = deploymentSchema.parse(JSON.parse(readFileSync(join(folder, "deployment.json"), "utf8")));
     expect(record.contracts["RiskOracle"]?.address).to.equal((await oracle.getAddress()).toLowerCase());
     expect([record.pools, Object.keys(record.feeds!)]).to.deep.equal([[], ["PEARL", "WBTC"]]);
-    expect(await findDifferences(parametersFile)).to.deep.equal([]);
+    expect(await findDifferences(connection, parametersFile)).to.deep.equal([]);
 
     const nonce = await deployer!.getNonce();
     expect((await deployOnMarket(connection, input)).folder).to.equal(folder);
     expect(await deployer!.getNonce()).to.equal(nonce);
 
     await own.lender.setRiskAdmin(collateralAdapter, false);
-    expect(await findDifferences(parametersFile)).to.deep.equal([
+    expect(await findDifferences(connection, parametersFile)).to.deep.equal([
       "the collateral adapter cannot move what steward.PEARL.ltv asks for",
       "the pause adapter refuses the guardian's raise of PEARL",
     ]);
 
     await own.lender.setRiskAdmin(deployer!, true);
     await own.lender.setFrozen(own.asset, true);
-    expect(await findDifferences(parametersFile)).to.include(
+    expect(await findDifferences(connection, parametersFile)).to.include(
       "the guardian's raise of PEARL cannot be tested while the market is stopped: check again after it reopens",
     );
   });
@@ -225,7 +229,7 @@ describe("deployOnMarket", () => {
 
     expect((await deployer!.getNonce()) - nonce).to.be.below(10);
     expect(await timelock.getMinDelay()).to.equal(172_800n);
-    expect(await findDifferences(parametersFile)).to.deep.equal([]);
+    expect(await findDifferences(connection, parametersFile)).to.deep.equal([]);
   });
 
   it("names what another admin has to send, goes on after that, and then leaves changes to deploy", async () => {
@@ -236,7 +240,9 @@ describe("deployOnMarket", () => {
       await failureOf(input),
     )!;
     await deployer!.sendTransaction({ to: to!, data: data! });
-    expect(await findDifferences((await deployOnMarket(connection, input)).parametersFile)).to.deep.equal([]);
+    expect(
+      await findDifferences(connection, (await deployOnMarket(connection, input)).parametersFile),
+    ).to.deep.equal([]);
 
     const steward = { PEARL: { ...input.parameters.steward["PEARL"]!, dwell: 3 } };
     expect(await failureOf({ ...input, parameters: { ...input.parameters, steward } }))
@@ -251,7 +257,9 @@ describe("deployOnMarket", () => {
     );
     writeFileSync(parametersFile, readFileSync(parametersFile, "utf8").replace('"dwell": 2', '"dwell": 3'));
     writeFileSync("deployer.key", DEVELOPER.privateKey);
-    expect(await findDifferences(parametersFile)).to.deep.equal(["steward.dwell is 2, reviewed 3"]);
+    expect(await findDifferences(connection, parametersFile)).to.deep.equal([
+      "steward.dwell is 2, reviewed 3",
+    ]);
 
     const server = await serveRpc(connection.provider, 0);
     const options = [
@@ -285,6 +293,6 @@ describe("deployOnMarket", () => {
     const second = await deployOnMarket(connection, await inputFor(await aLender()));
 
     expect(second.folder).not.to.equal(first.folder);
-    expect(await findDifferences(first.parametersFile)).to.deep.equal([]);
+    expect(await findDifferences(connection, first.parametersFile)).to.deep.equal([]);
   });
 });

@@ -185,6 +185,17 @@ describe("The health check of the hooks", () => {
     expect(checkOf(state)).to.deep.equal({ name: "hooks", ok: true });
   });
 
+  it("holds while a move is only left to the pool's owner", () => {
+    const raise = {
+      act: "queueLoosening",
+      marketId: "0x11",
+      refusal: "a vault",
+      isLeftToOwner: true,
+    } as const;
+
+    expect(checkOf({ ...state, undone: [raise] })).to.deep.equal({ name: "hooks", ok: true });
+  });
+
   it("names what is, by its reason", () => {
     const undone = ["0x11", "0x22"].map((byte) => ({
       act: "tighten" as const,
