@@ -27,6 +27,8 @@ export interface Protocol {
   readonly bonusOf?: (threshold: number) => number;
   /** False where a pool's prices may count in the asset that it lends. */
   readonly countsInUsd: boolean;
+  /** The gas of one change by the steward, or by the trailing caps where there is none. Without it the bill takes a plain lender's. */
+  readonly changeGas?: number;
   /** What the pool has stopped of an asset; null where it does not say. */
   readonly stopOf: (pool: Hex, asset: Hex, at: PinnedReader) => Promise<Stop | "none" | null>;
   /** Whether the pool would let a loan be liquidated. Without it the page cannot say what a proposal does to a loan. */

@@ -4,12 +4,21 @@ import { timingSchema } from "../../committee/config/sections.ts";
 import type { Call } from "../../committee/lib/calls.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
+import { findChangeGas } from "../../committee/node/bill/changes.ts";
 import { NOT_ESTIMATED, describeMonthlyGas, estimateGas } from "../../committee/node/bill/gas.ts";
 import type { Workload } from "../../committee/node/bill/gas.ts";
 import { describeMonthlyRequests, readBlockTime } from "../../committee/node/bill/requests.ts";
 import type { RequestSetup } from "../../committee/node/bill/requests.ts";
 import type { Chain } from "./chain.ts";
 import type { OpenDeployment } from "./open.ts";
+import type { Protocol } from "./protocol.ts";
+
+/** A market without a reader is Aave's, unless a script of its own has deployed it. */
+export const estimateChangeGas = ({
+  reader,
+  isDeployedByScript,
+}: Pick<Protocol, "reader" | "isDeployedByScript">): number =>
+  findChangeGas(reader ?? (isDeployedByScript ? undefined : "aave"));
 
 /** The whole committee's gas in a calm round. */
 export function estimateCommitteeGas({
@@ -18,6 +27,7 @@ export function estimateCommitteeGas({
   chain,
 }: OpenDeployment): ReturnType<typeof estimateGas> {
   const { ledger, oracle, history = [] } = input.parameters;
+  const changeGas = estimateChangeGas(input.protocol);
   const workload: Workload = {
     members: input.members.length,
     roundLength: oracle.roundLength,
@@ -29,7 +39,9 @@ export function estimateCommitteeGas({
     })),
     ledger: { ...ledger, sampleRounds: ledger.sampleRounds ?? 1 },
     recorded: new Set(history).size,
-    steered: breakwater.markets.filter(({ steward }) => steward !== null).length,
+    steered: breakwater.markets.flatMap(({ steward }) =>
+      steward === null ? [] : { bands: steward.bands.length, changeGas },
+    ),
   };
 
   // The chain may lack Multicall3.
@@ -57,6 +69,7 @@ export async function describeBill(deployment: OpenDeployment, priceWei: bigint)
 
   return [
     `In a calm month, the committee spends ${gas}. ${NOT_ESTIMATED}.`,
+    `One change of a ratio or a cap costs about ${estimateChangeGas(input.protocol).toLocaleString("en")} gas.`,
     ...(ledger.sampleRounds === undefined && breakwater.markets.length > 0
       ? [
           'The ledger rates every round. With "ledger.sampleRounds" it rates a sample, for a fraction of that gas.',

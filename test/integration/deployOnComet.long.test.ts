@@ -68,8 +68,26 @@ describe("npx breakwater deploy on Compound v3", function () {
     expect(await market.deployer.getNonce()).to.equal(sent);
   });
 
+  /** The cap falls from 1,000 tokens in steps of 0.9. */
+  async function expectFineStepRefused(): Promise<void> {
+    const sound = { ...forAnLtvOf80!, minContributorsToLoosen: 3 };
+    const supplyCap = { ...sound.ltv, anchorTokens: 1_000, tightenStepBps: 9, loosenStepBps: 9 };
+    const bands = sound.bands.map((band) => ({ ...band, supplyCapTokens: 990 }));
+
+    example.edit(({ steward }) => (steward["WETH"] = { ...sound, supplyCap, bands }));
+    const said = await example.deploy("deployer").catch(String);
+    example.edit(({ steward }) => (steward["WETH"] = sound));
+
+    expect(said).to.contain("steward.WETH.supplyCap.tightenStepBps (9) is finer than the protocol's unit");
+  }
+
+  it("refuses a cap's step of less than a token", expectFineStepRefused);
+
   it("writes the DAO a proposal that goes through, and is then live as reviewed", async () => {
-    expect(await example.deploy("deployer")).to.contain("every call goes through");
+    expect(await example.deploy("deployer"))
+      .to.contain("every call goes through")
+      .and.contain("hooks 150)")
+      .and.contain("about 6,000,000 gas");
     expect(await example.check().catch(String)).to.contain(
       "pause adapter.pause guardian is false, reviewed true",
     );
@@ -77,6 +95,8 @@ describe("npx breakwater deploy on Compound v3", function () {
     expect(await example.check()).to.match(GREEN);
     expect(await market.comet.pauseGuardian()).to.equal(example.addressOf("CometV3SharedPauseAdapter"));
   });
+
+  it("refuses that step as a change of the live policy too", expectFineStepRefused);
 
   it("tells the nodes to read the market's loans as Compound's", async () => {
     const { pools } = await example.configure();

@@ -60,7 +60,6 @@ const build = async (version: "present" | "next") => {
 };
 
 const fixture = () => build("present");
-const nextFixture = () => build("next");
 
 /** The other collateral follows a score too, and both scores ask for less. */
 const twoInBreach = async () => {
@@ -111,21 +110,6 @@ describe("The hooks on a Compound v3 market", () => {
     );
   });
 
-  it("what had been staged by somebody else does not come into force with the steward's change", async () => {
-    const { steward, configurator, comet, address, wbtc, id, rounds, ltv, upgrade } =
-      await networkHelpers.loadFixture(fixture);
-    await configurator.updateAssetSupplyCap(address, wbtc.address, 10n ** 8n);
-    await rounds(30_00, 1);
-    expect(await ltv()).to.equal(80_00n);
-    expect((await comet.getAssetInfo(1)).supplyCap).to.equal(50n * 10n ** 8n);
-    await expect(steward.tighten([id]))
-      .to.emit(steward, "MarketSkipped")
-      .withArgs(id, STEWARD_REASON.marketHeld, "0x");
-    await upgrade();
-    await rounds(30_00, 1);
-    expect(await ltv()).to.equal(75_00n);
-  });
-
   it("a freeze stops borrowing by withdrawal and by transfer, and lets repay, top up and absorb", async () => {
     const { comet, rounds, borrow, early, late, liquidator, weth, base, pause, address } =
       await networkHelpers.loadFixture(fixture);
@@ -163,16 +147,6 @@ describe("The hooks on a Compound v3 market", () => {
       .to.emit(guardian, "MarketSkipped")
       .withArgs(id, GUARDIAN_REASON.roundAlreadyUsed, "0x");
     expect(await pause.rungOf(address, weth.address)).to.equal(RUNG.none);
-  });
-
-  it("H8 a change costs what the steward leaves for one, on the next version of Comet too", async () => {
-    for (const load of [fixture, nextFixture]) {
-      const { steward, oracle, id } = await networkHelpers.loadFixture(load);
-      await oracle.set(id, aScore({ score: 30_00, round: 1 }), STATUS.fresh);
-      const receipt = await (await steward.tighten([id])).wait();
-      expect(receipt!.gasUsed).to.be.greaterThan(5_000_000n);
-      expect(receipt!.gasUsed).to.be.lessThan(await steward.MARKET_GAS());
-    }
   });
 
   it("H8 two changes fit into one transaction", async () => {

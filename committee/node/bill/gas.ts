@@ -4,13 +4,15 @@ import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { decodeRound, latestRoundCall } from "../../chain/feeds/feed.ts";
 import { MARKET_KIND } from "../../chain/roster.ts";
 import type { Market, Roster } from "../../chain/roster.ts";
-import { readMany, readOptionalViews } from "../../chain/views.ts";
+import { readMany } from "../../chain/views.ts";
 import type { Config } from "../../config.ts";
 import { isWholePool, readLedgerState } from "../../jobs/ledger/ledger.ts";
-import { feedAbi, stewardAbi } from "../../lib/abi.ts";
+import { feedAbi } from "../../lib/abi.ts";
 import type { Call } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { gasOfRound } from "../gas-account.ts";
+import { estimateMonthlyChanges, readSteered } from "./changes.ts";
+import type { SteeredMarket } from "./changes.ts";
 
 export const MONTH_S = 30 * 86_400;
 const HOUR_S = 3_600;
@@ -28,8 +30,6 @@ const GAS = {
   lossRecord: 250_000,
   history: 35_000,
   recordedScore: 92_000,
-  /** The steward's calls for one collateral in an hour. It mostly gives back a trimmed LTV in daily steps. */
-  hooks: 16_000,
   witness: 46_000,
   shadowForecast: 90_000,
 };
@@ -43,8 +43,8 @@ export interface Workload {
   readonly ledger: Readonly<Record<"sampleRounds" | "epochLength" | "gapLimit", number>> | null;
   /** How many markets have their scores recorded. */
   readonly recorded: number;
-  /** How many the steward is called for. The guardian needs hardly a call while all is calm. */
-  readonly steered: number;
+  /** Those that the steward is called for. The guardian needs hardly a call while all is calm. */
+  readonly steered: readonly SteeredMarket[];
 }
 
 /** Resolves with null for a revert. */
@@ -109,17 +109,8 @@ export async function estimateGas(
     reports: Number(gasOfRound(members, markets.length)),
     ratings: await estimateRatings(workload, read),
     history: recorded === 0 ? 0 : GAS.history + recorded * GAS.recordedScore,
-    hooks: (steered * GAS.hooks * roundLength) / HOUR_S,
+    hooks: (estimateMonthlyChanges(steered) * roundLength) / MONTH_S,
   };
-}
-
-async function countSteered(steward: Hex, markets: readonly Market[], at: PinnedReader): Promise<number> {
-  const states = await readOptionalViews(
-    markets.map(({ id }) => stewardAbi.at(steward).stateOf(id)),
-    at,
-  );
-
-  return states.filter((state) => state?.enabled).length;
 }
 
 /** A member's gas a round: its share of the reports, and all of its other jobs, because it cannot know who shares them. */
@@ -145,7 +136,7 @@ export async function estimateOwnGas(
         ? { sampleRounds, epochLength: Number(state.epochLength), gapLimit: Number(state.gapLimit) }
         : null,
     recorded: keeps && ledger.history !== undefined ? (ledger.historyMarkets ?? markets).length : 0,
-    steered: hooks?.steward === undefined ? 0 : await countSteered(hooks.steward, markets, at),
+    steered: hooks?.steward === undefined ? [] : await readSteered(hooks.steward, markets, at),
   };
   const jobs = await estimateGas(workload, async (call) => (await readMany([call], at))[0] ?? null);
 

@@ -23,6 +23,7 @@ export const aave: Protocol = {
   calls: AAVE_CALLS,
   loans: "shared",
   otherNames: /spark/i,
+  changeGas: 195_000,
   countsInUsd: true,
   async stopOf(pool, asset, at) {
     const packed = await readOptionalView(poolAbi.at(pool).getConfiguration(asset), at);

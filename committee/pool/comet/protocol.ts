@@ -26,6 +26,7 @@ export const comet: Protocol = {
   calls: FREE_CALLS,
   loans: "by-debt",
   otherNames: /compound.?(?:v?3|iii)/i,
+  changeGas: 6_000_000,
   countsInUsd: false,
   async stopOf(pool, _, at) {
     const market = cometAbi.at(pool);

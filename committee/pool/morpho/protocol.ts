@@ -20,6 +20,7 @@ export const morpho: Protocol = {
   calls: FREE_CALLS,
   loans: "by-pair",
   bonusOf,
+  changeGas: 155_000,
   countsInUsd: false,
   // Nobody can stop a market of Morpho Blue.
   stopOf: () => Promise.resolve("none"),

@@ -101,7 +101,7 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
       : rateEveryRound(example.ledger),
     oracle: example.oracle,
     reserves: section((one) => isListed(one) && reserveOf(one, decided)),
-    steward: section((one) => stewardOf(example.steward.WETH, one, quorum)),
+    steward: section((one) => stewardOf(example.steward.WETH, one, quorum, market)),
     guardian: section((one) => {
       const followed = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];
       const levels = one === main && one.scores ? draftedRungLevelsOf(one.scores) : undefined;
@@ -142,7 +142,12 @@ function reserveOf({ reserve, price, role }: Choice, { depthOf, seconds, withPoo
   };
 }
 
-function stewardOf(example: StewardParameters, choice: Choice, quorum: number): object | false {
+function stewardOf(
+  example: StewardParameters,
+  choice: Choice,
+  quorum: number,
+  { mostBands = BANDS }: Market,
+): object | false {
   const { reserve, role, scores, followed = [] } = choice;
   if (role !== "steered" || scores === undefined) return false;
   const { ltvBps, thresholdBps } = reserve;
@@ -151,7 +156,9 @@ function stewardOf(example: StewardParameters, choice: Choice, quorum: number): 
   const ratios = { ltvBps, liquidationThresholdBps: thresholdBps };
   const policy = draftSteward({ ...example, eModes }, scores, ratios, quorum);
 
-  return reserve.vaultCap === undefined ? policy : toVaultPolicy(policy, reserve.vaultCap);
+  return reserve.vaultCap === undefined
+    ? { ...policy, bands: policy.bands.slice(-mostBands) }
+    : toVaultPolicy(policy, reserve.vaultCap);
 }
 
 /** What the last four bands leave of a vault's cap. Only the vault raises a cap again, so calmer hours cut nothing. */

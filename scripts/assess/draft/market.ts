@@ -18,6 +18,8 @@ export interface Market {
   readonly lent?: Hex;
   /** Whether the guardian has a rung that stops only borrowing. A draft lets no score cause more than that. */
   readonly canStopBorrowing: boolean;
+  /** Where a change is dear, a draft keeps only so many of the highest bands. Not for a pool with eModes. */
+  readonly mostBands?: number;
   /** The strictest rung. */
   readonly ceiling: "freeze" | "pause";
 }

@@ -1,3 +1,4 @@
+import { globSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
@@ -37,6 +38,10 @@ describe("A rehearsal with drafted parameters, on a source that cannot list a ca
 
     expect(failures).to.deep.equal([]);
     expect(passed).to.deep.equal(["rungs", "roles", "values"]);
+
+    const [draft] = globSync("pool-*.json", { cwd: place.folder });
+    const { steward } = JSON.parse(place.read(draft!)) as { steward: Record<string, { bands: unknown[] }> };
+    expect(steward["WETH"]!.bands).to.have.length(2);
   });
 
   it("passes on Compound v2", async () => {
