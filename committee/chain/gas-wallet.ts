@@ -122,7 +122,7 @@ export async function readOutcome(
 const GAS_CAP = 2n ** 24n;
 
 /** A quarter more than the estimate, unless that margin alone would make the chain refuse the transaction. */
-function addMargin(estimate: bigint): bigint {
+export function addMargin(estimate: bigint): bigint {
   const padded = (5n * estimate) / 4n;
 
   return estimate <= GAS_CAP && padded > GAS_CAP ? GAS_CAP : padded;

@@ -124,6 +124,7 @@ export const guardianAbi = new Abi([
 ]);
 
 export const pauseAdapterAbi = new Abi([
+  "function rungOf(address target, address asset) view returns (uint8)",
   "function supportedRungs(address target, address asset) view returns (uint8 rungs)",
 ]);
 

@@ -67,14 +67,19 @@ export interface Listings {
   readonly lentFeed?: Hex | null;
   /** Where it is more exact than the protocol's. */
   readonly title?: string;
-  /** The calls with which the DAO lifts a freeze of an asset. */
+  /** The calls with which the DAO lifts a freeze of an asset. A word in capitals is for the DAO to fill in. */
   readonly liftOf: (asset: Hex) => readonly string[];
   /**
-   * Where anybody may execute a lifting that was submitted long ago: the block of the first one that was submitted after a
-   * given block and has been executed. Null if there is none.
+   * Where anybody may execute a lifting that was submitted long ago: the block in which the one was submitted that has
+   * ended the asset's freeze. Null if there is none, or if it was not submitted after the given block.
    */
   readonly findRaise?:
-    | ((after: bigint, rpc: Pick<Rpc, "send" | "head">, at: PinnedReader) => Promise<bigint | null>)
+    | ((
+        after: bigint,
+        rpc: Pick<Rpc, "send" | "head">,
+        at: PinnedReader,
+        reopening: Reopening,
+      ) => Promise<bigint | null>)
     | undefined;
   /**
    * Where all freezes of a pool share a switch: whether the one that belongs to this asset alone is set. Only that one shows
@@ -98,6 +103,12 @@ export interface WriteOff {
   readonly asset: Hex;
   /** NaN where it cannot be valued. */
   readonly usd: number;
+}
+
+export interface Reopening {
+  readonly asset: Hex;
+  /** The block in which its freeze ended, at which the reader is pinned. */
+  readonly block: bigint;
 }
 
 export interface Listing {

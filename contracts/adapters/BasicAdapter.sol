@@ -154,7 +154,8 @@ abstract contract BasicAdapter is ICollateralAdapter, IPauseAdapter {
     /// @dev Sets the asset's LTV, which is in the lender's own unit, and changes nothing else.
     function _setLtv(address asset, uint256 ltv) internal virtual;
 
-    /// @dev Turns the asset's switch on. It is called only while the switch is off.
+    /// @dev Turns the asset's switch on. It is called only while the switch is off. If the switch leaves withdrawals open,
+    /// also set the LTV to 0: otherwise a borrower can take out collateral that seems spare only at a wrong price.
     function _stop(address asset) internal virtual;
 
     /// @dev Reads the asset from the lender. For an unknown asset, it reverts or sets `isListed` to false.

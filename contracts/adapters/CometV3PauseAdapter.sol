@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IComet} from "../interfaces/comet/IComet.sol";
+import {ICometDeactivation} from "../interfaces/comet/ICometDeactivation.sol";
 import {ICometPauses} from "../interfaces/comet/ICometPauses.sol";
 import {CometMarket} from "../libraries/adapters/CometMarket.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
@@ -11,15 +12,15 @@ import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 /// @notice Raises the ladder of one Compound v3 market. Is the market's pause guardian, obeys one guardian, keeps no state.
 /// The pause guardian could also lift flags; this code reads the five that one call overwrites and only adds to them (G1).
 ///
-/// The rungs on Comet. Its flags close a whole market, not one collateral: a policy acts on every collateral beside its own.
+/// The rungs on Comet. Its flags close a whole market, so they act on every collateral beside a policy's own.
 /// - BorrowOff stops borrowers alone: nobody borrows against any collateral, everybody else goes on. Only the next version
 ///   of Comet can; `supportedRungs` lacks it before.
 /// - LtvZero does not exist. (A borrow factor of 0 would be one, for one collateral; it needs the market admin, which is the
 ///   steward's adapter.)
-/// - Freeze stops withdrawing and transferring base and collateral, and with them all borrowing: on Comet both borrow once
-///   a balance is used up. Lenders cannot leave meanwhile. Repaying, topping up (both are supplying), absorbing and buying
-///   go on.
-/// - Pause sets all five: nobody repays and nobody is absorbed. Not always the safe side.
+/// - Freeze deactivates the collateral, where the market can do that. It then backs no new loan and no withdrawal, while
+///   lenders and other borrowers go on. On an older market, Freeze stops all withdrawing and transferring, and with them
+///   all borrowing, so lenders cannot leave. On both, repaying, absorbing and buying go on.
+/// - Pause freezes, and sets all five flags: nobody repays and nobody is absorbed. Not always the safe side.
 ///
 /// Trusts: the market to keep its flags.
 contract CometV3PauseAdapter is GuardedPause {
@@ -36,10 +37,13 @@ contract CometV3PauseAdapter is GuardedPause {
     }
 
     function rungOf(address target, address asset) public view override returns (Rung) {
-        comet.infoOf(target, asset);
+        (bool canDeactivate, bool isDeactivated) = _readDeactivation(comet.infoOf(target, asset).offset);
         (bool withdrawing, bool transferring) = (!comet.isWithdrawPaused(), !comet.isTransferPaused());
-        if (!withdrawing && !transferring) {
-            bool everything = comet.isSupplyPaused() && comet.isAbsorbPaused() && comet.isBuyPaused();
+        bool isClosed = !withdrawing && !transferring;
+
+        // Where the collateral has a switch of its own, the market's flags are no freeze: they may be lifted for another asset.
+        if (canDeactivate ? isDeactivated : isClosed) {
+            bool everything = isClosed && comet.isSupplyPaused() && comet.isAbsorbPaused() && comet.isBuyPaused();
             return everything ? Rung.Pause : Rung.Freeze;
         }
         if (withdrawing && comet.flags(ICometPauses.isBorrowersWithdrawPaused.selector) == 0) return Rung.None;
@@ -48,8 +52,14 @@ contract CometV3PauseAdapter is GuardedPause {
     }
 
     /// @dev What is set stays set.
-    function _raise(address, address, Rung rung) internal override {
+    function _raise(address target, address asset, Rung rung) internal override {
         if (rung == Rung.BorrowOff) return _stopBorrowers();
+
+        uint8 index = comet.infoOf(target, asset).offset;
+        (bool canDeactivate, bool isDeactivated) = _readDeactivation(index);
+        if (canDeactivate && !isDeactivated) ICometDeactivation(address(comet)).deactivateCollateral(index);
+        if (canDeactivate && rung == Rung.Freeze) return;
+
         bool everything = rung == Rung.Pause;
         comet.pause({
             supplyPaused: everything || comet.isSupplyPaused(),
@@ -65,6 +75,12 @@ contract CometV3PauseAdapter is GuardedPause {
         ICometPauses pauses = ICometPauses(address(comet));
         if (!pauses.isBorrowersWithdrawPaused()) pauses.pauseBorrowersWithdraw(true);
         if (!pauses.isBorrowersTransferPaused()) pauses.pauseBorrowersTransfer(true);
+    }
+
+    function _readDeactivation(uint8 index) private view returns (bool canDeactivate, bool isDeactivated) {
+        uint256 bits;
+        (canDeactivate, bits) = comet.tryFlags(ICometPauses.deactivatedCollaterals.selector);
+        isDeactivated = (bits >> index) & 1 != 0;
     }
 
     function _supported() internal view override returns (uint8) {

@@ -4,29 +4,40 @@ pragma solidity 0.8.37;
 import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
 import {IPauseAdapter, Rung} from "../interfaces/IPauseAdapter.sol";
 import {IPoolWidePauseAdapter} from "../interfaces/IPoolWidePauseAdapter.sol";
-import {IVaiController, IVenusComptroller, VenusAction} from "../interfaces/venus/IVenusComptroller.sol";
+import {
+    IVaiController,
+    IVenusComptroller,
+    IVenusCorePool,
+    IVenusIsolatedPool,
+    VenusAction
+} from "../interfaces/venus/IVenusComptroller.sol";
+import {IVenusEModes} from "../interfaces/venus/IVenusEModes.sol";
 import {CompoundV2Market} from "../libraries/adapters/CompoundV2Market.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 import {VenusSwitches} from "../libraries/adapters/VenusSwitches.sol";
 
 /// @title VenusPauseAdapter
 /// @notice Raises the ladder of Venus's core pool or of an isolated pool. Obeys one guardian, and keeps no state. It needs the
-/// access control manager's permission to pause actions, and in a core pool that mints VAI to set VAI's mint cap. The target
-/// is the comptroller. The asset is a market's token, or ERC-7528's address for the native market.
+/// access control manager's permission to pause actions and to set collateral factors, and in a core pool that mints VAI to
+/// set VAI's mint cap. The target is the comptroller. The asset is a market's token, or ERC-7528's address for the native one.
 ///
 /// The rungs on Venus
 /// - BorrowOff stops borrowing in every market and e-mode, and sets VAI's mint cap to 0.
 /// - LtvZero does not exist.
-/// - Freeze also stops supplying the asset, in each market that has it. Repaying, withdrawing and liquidating go on.
-/// - Pause also stops every way of taking collateral out, in every market: withdrawing, transferring shares, leaving the
-///   market, and liquidating. Repaying goes on. The guardian takes it from an emergency order only, never from a score.
+/// - Freeze sets only the asset's own switches: nobody supplies or borrows it, and its collateral factor is 0, also in
+///   e-modes. It then backs no new loan and no withdrawal. Its liquidation threshold stays, so no loan becomes liquidatable.
+/// - Pause does both, and stops every way of taking collateral out, in every market: withdrawing, transferring shares, leaving
+///   the market, and liquidating. Repaying goes on. The guardian takes it from an emergency order only, never from a score.
 ///
-/// The markets are read at every call. A market that is listed or reopened later therefore lowers `rungOf` to None, and the
+/// The markets and e-modes are read at every call. One that is listed or reopened later therefore lowers `rungOf`, and the
 /// next raise closes it. A market that does not tell its asset blocks no raise, and is frozen with every asset.
 ///
 /// Trusts: the comptroller to obey its own switches, and to lend nothing from a market that it has unlisted.
 contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     using VenusSwitches for IVenusComptroller;
+
+    /// @notice Tells this adapter from that of release 0.8.0, which needs no permission to set a collateral factor.
+    bool public constant ZEROES_FACTORS = true;
 
     uint8 private constant SUPPORTED = uint8(
         (1 << uint8(Rung.BorrowOff)) | (1 << uint8(Rung.Freeze)) | (1 << uint8(Rung.Pause))
@@ -45,12 +56,8 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     /// @inheritdoc IPoolWidePauseAdapter
     function isFreezeUndone(address target, address asset) external view override returns (bool) {
         (, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
-        if (comptroller.isOpenInAny(own, VenusAction.Mint) || !comptroller.isLending(isCorePool)) return false;
 
-        for (uint256 i = 0; i < own.length; ++i) {
-            if (comptroller.backsLoans(isCorePool, own[i])) return true;
-        }
-        return comptroller.isOpenInAny(own, VenusAction.Borrow);
+        return !comptroller.isOpenInAny(own, VenusAction.Mint) && _isInUse(own);
     }
 
     /// @inheritdoc IPoolWidePauseAdapter
@@ -61,8 +68,9 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     /// @inheritdoc IPauseAdapter
     function rungOf(address target, address asset) public view override(GuardedPause, IPauseAdapter) returns (Rung) {
         (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
-        if (comptroller.isLending(isCorePool)) return Rung.None;
-        if (comptroller.isOpenInAny(own, VenusAction.Mint)) return Rung.BorrowOff;
+        bool isFrozen = !comptroller.isOpenInAny(own, VenusAction.Mint) && !_isInUse(own);
+        if (comptroller.isLending(isCorePool)) return isFrozen ? Rung.Freeze : Rung.None;
+        if (!isFrozen) return Rung.BorrowOff;
 
         VenusAction[4] memory exits = _listExits();
         for (uint256 i = 0; i < exits.length; ++i) {
@@ -74,13 +82,17 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     function _raise(address target, address asset, Rung rung) internal override {
         (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
 
+        if (rung >= Rung.Freeze) {
+            _pause(own, VenusAction.Mint);
+            _pause(own, VenusAction.Borrow);
+            for (uint256 i = 0; i < own.length; ++i) _zeroFactors(own[i]);
+        }
+        if (rung == Rung.Freeze) return;
+
         _pause(all, VenusAction.Borrow);
         IVaiController minter = comptroller.findOpenMinter(isCorePool);
         if (address(minter) != address(0)) minter.setMintCap(0);
         if (rung == Rung.BorrowOff) return;
-
-        _pause(own, VenusAction.Mint);
-        if (rung == Rung.Freeze) return;
 
         VenusAction[4] memory exits = _listExits();
         for (uint256 i = 0; i < exits.length; ++i) _pause(all, exits[i]);
@@ -104,6 +116,34 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
         actions[0] = action;
         if (isCorePool) comptroller._setActionsPaused(Arrays.slice(open, 0, count), actions, true);
         else comptroller.setActionsPaused(Arrays.slice(open, 0, count), actions, true);
+    }
+
+    /// @dev One call writes the factor and the liquidation threshold, so the threshold is repeated as it is read. The core
+    /// pool may refuse with a code, which the guardian notices when it reads the rung back.
+    function _zeroFactors(address market) private {
+        address pool = address(comptroller);
+
+        if (isCorePool) {
+            uint256 last = IVenusCorePool(pool).lastPoolId();
+            for (uint96 eMode = 0; eMode <= last; ++eMode) {
+                (, uint256 factor, , uint256 threshold, ) = IVenusCorePool(pool).poolMarkets(eMode, market);
+                if (factor == 0) continue;
+
+                if (eMode == 0) comptroller.setCollateralFactor(market, 0, threshold);
+                else IVenusEModes(pool).setCollateralFactor(eMode, market, 0, threshold);
+            }
+        } else {
+            (, uint256 factor, uint256 threshold) = IVenusIsolatedPool(pool).markets(market);
+            if (factor != 0) comptroller.setCollateralFactor(market, 0, threshold);
+        }
+    }
+
+    /// @dev Whether one of the markets lends, or backs loans.
+    function _isInUse(address[] memory markets) private view returns (bool) {
+        for (uint256 i = 0; i < markets.length; ++i) {
+            if (comptroller.backsLoans(isCorePool, markets[i])) return true;
+        }
+        return comptroller.isOpenInAny(markets, VenusAction.Borrow);
     }
 
     /// @dev Collateral in a market that its owner has left cannot be seized.

@@ -156,7 +156,9 @@ export async function onComet(
     advice: () =>
       Promise.resolve(
         usesOf(reviewed)[1]
-          ? ["A rung closes the whole market, and from a freeze on lenders cannot withdraw."]
+          ? [
+              "A rung closes the whole market, and from a freeze on lenders cannot withdraw. Where the market has deactivateCollateral, a freeze stops only that collateral, and only the governor can lift it.",
+            ]
           : [],
       ),
   };

@@ -40,9 +40,11 @@ const SIGNATURES = {
   },
 } as const;
 
-export type Power = keyof (typeof SIGNATURES)["core"];
+const E_MODE_SIGNATURE = "setCollateralFactor(uint96,address,uint256,uint256)";
 
-export const POWERS = Object.keys(SIGNATURES.core) as readonly Power[];
+export type Power = keyof (typeof SIGNATURES)["core"] | "eModeLtv";
+
+export const POWERS = [...Object.keys(SIGNATURES.core), "eModeLtv"] as readonly Power[];
 
 /** The right to call one function of one contract. */
 export interface Permission {
@@ -109,6 +111,9 @@ export function listPermissions(
   { kind, manager, addresses, ofVai }: VenusPool,
   power: Power,
 ): readonly Permission[] {
+  if (power === "eModeLtv")
+    return kind === "core" ? [{ manager, target: addresses.comptroller, signature: E_MODE_SIGNATURE }] : [];
+
   const own = { manager, target: addresses.comptroller, signature: SIGNATURES[kind][power] };
 
   return power === "pause" && ofVai !== null ? [own, ofVai] : [own];

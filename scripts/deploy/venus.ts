@@ -1,13 +1,14 @@
 // Plans Breakwater's adapters on Venus's core pool or on an isolated pool.
 import type { BaseContract } from "ethers";
 import { ZeroAddress } from "ethers";
+import { Abi } from "../../committee/lib/calls.ts";
 import { inBps } from "../../committee/pool/probes.ts";
 import { thresholdAbi, venusAbi } from "../../committee/pool/compound-v2/abi.ts";
 import { DeployError } from "./chain.ts";
 import { checkMarkets, describeUncapped } from "./compound-v2-checks.ts";
 import { chooseCappedMarket, listMarketsOf, NATIVE } from "./compound-v2-pool.ts";
 import type { Adapters, CoreContracts } from "./core.ts";
-import { grantOf, planRevocation } from "./listings.ts";
+import { answerOf, grantOf, planRevocation } from "./listings.ts";
 import type { Reviewed } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { guardiansIn, ParametersError } from "./parameters.ts";
@@ -22,10 +23,12 @@ import type { Power, VenusAddresses, VenusPool } from "./venus-pool.ts";
 const REHEARSAL_GAS_PER_MARKET = 220_000;
 const PERMISSION_GAS = 80_000;
 
+const PAUSE_ADAPTER = new Abi(["function ZEROES_FACTORS() view returns (bool)"]);
+
 const ADAPTERS = {
   pause: {
     name: "pause adapter",
-    use: "the guardian stops borrowing in all markets when its policy asks for it",
+    use: "the guardian stops borrowing or freezes an asset when its policy asks for it",
   },
   collateral: { name: "collateral adapter", use: "the steward moves that parameter within its policies" },
   caps: { name: "cap adapter", use: "those caps trail usage within their policies" },
@@ -122,7 +125,16 @@ function checkParameters({ parameters, tokens }: Reviewed): void {
 
 /** What an adapter needs for the policies, and no more. */
 function listUsedPowers({ reviewed: { parameters } }: VenusPool, adapter: Adapter): readonly Power[] {
-  if (adapter === "pause") return guardiansIn(parameters).length > 0 ? ["pause"] : [];
+  if (adapter === "pause") {
+    const guardians = guardiansIn(parameters);
+    const canFreeze = guardians.some(
+      ({ rungs, emergency }) =>
+        rungs.freeze !== null || (emergency !== null && emergency.ceiling !== "borrowOff"),
+    );
+    if (canFreeze) return ["pause", "ltv", "eModeLtv"];
+
+    return guardians.length > 0 ? ["pause"] : [];
+  }
 
   const policies =
     adapter === "collateral"
@@ -135,6 +147,19 @@ function listUsedPowers({ reviewed: { parameters } }: VenusPool, adapter: Adapte
   return (["ltv", "supplyCap", "borrowCap"] as const).filter((power) =>
     policies.some((policy) => policy[power] !== null),
   );
+}
+
+/** A live pause adapter of 0.8.0 sets no collateral factor, so it is not given that power. */
+async function canUse(
+  { reader }: VenusPool,
+  adapter: Adapter,
+  account: string,
+  power: Power,
+): Promise<boolean> {
+  if (adapter !== "pause" || power === "pause" || (await reader.provider.getCode(account)) === "0x")
+    return true;
+
+  return (await answerOf(reader, PAUSE_ADAPTER.at(account).ZEROES_FACTORS())) === true;
 }
 
 function listArguments(pool: VenusPool, policies: object, master: BaseContract): unknown[] {
@@ -171,11 +196,12 @@ function listGrants(pool: VenusPool, adapter: Adapter, contract: BaseContract): 
   const account = addressOf(contract);
 
   return listUsedPowers(pool, adapter)
-    .flatMap((power) => listPermissions(pool, power))
-    .map((permission) => {
+    .flatMap((power) => listPermissions(pool, power).map((permission) => ({ power, permission })))
+    .map(({ power, permission }) => {
       const { manager, target, signature } = permission;
       const call = ACCESS_CONTROL.at(manager).giveCallPermission(target, signature, account);
-      const isDone = (): Promise<boolean> => hasPermission(pool.reader, permission, account);
+      const isDone = async (): Promise<boolean> =>
+        !(await canUse(pool, adapter, account, power)) || hasPermission(pool.reader, permission, account);
 
       return grantOf([`Let the ${name} call ${signature}`, use], pool.admin, call, isDone, PERMISSION_GAS);
     });
@@ -208,7 +234,9 @@ async function checkPermissions(pool: VenusPool, deployed: Deployed<Adapters>): 
     if (contract === undefined) continue;
 
     for (const power of POWERS) {
-      const isUsed = listUsedPowers(pool, adapter).includes(power);
+      const isUsed =
+        listUsedPowers(pool, adapter).includes(power) &&
+        (await canUse(pool, adapter, addressOf(contract), power));
       for (const permission of listPermissions(pool, power)) {
         if ((await hasPermission(pool.reader, permission, addressOf(contract))) === isUsed) continue;
 
@@ -244,8 +272,8 @@ async function checkRatios(pool: VenusPool, { symbol, steward }: CollateralMarke
 
 function listAdvice(pool: VenusPool): readonly string[] {
   const ofGuardian =
-    "Every rung stops borrowing in all markets. Only a pause, which takes an emergency order, stops a borrower from " +
-    "withdrawing sound collateral while an overpriced one covers the debt.";
+    "A freeze sets the asset's collateral factor to 0, so a loan that needs that asset can withdraw no collateral. " +
+    "The other rungs stop borrowing in all markets.";
   const ofSteward =
     "A lower collateral factor liquidates nobody, but a loan above it cannot withdraw or transfer any collateral until it is " +
     `partly repaid.${pool.kind === "core" ? " Loans in an e-mode keep that e-mode's factor." : ""}`;

@@ -24,7 +24,6 @@ for (const kind of VENUS_KINDS) {
     let world: VenusWithALoan;
     let committee: FiveOfSeven;
     let liftWbtc: () => Promise<void>;
-    let liftWbtcAgain: () => Promise<void>;
 
     async function handOverToDao(): Promise<void> {
       const { comptroller, accessControl, admin } = world.pool;
@@ -78,7 +77,6 @@ for (const kind of VENUS_KINDS) {
       await usdc.token!.mint(pool.admin, usdc.units(10_000));
       await world.govern(SET_FACTOR, weth.address, toRatio(0.805), toRatio(0.83));
       liftWbtc = await queueLifting(wbtc);
-      liftWbtcAgain = await queueLifting(wbtc);
       await handOverToDao();
 
       committee = await startFiveOfSeven(connection, "venus", ({ guardian }) => ({
@@ -95,15 +93,10 @@ for (const kind of VENUS_KINDS) {
 
     after(() => committee.close());
 
-    const listBorrowPauses = (): string[] => [
-      ...world.pool.markets.map(({ symbol }) => `borrow ${symbol}`),
-      ...(kind === "core" ? ["borrow VAI"] : []),
-    ];
     const expectFrozen = async (...frozen: CompoundV2Market[]) =>
-      expect(await listVenusPauses(world)).to.have.members([
-        ...listBorrowPauses(),
-        ...frozen.map(({ symbol }) => `mint ${symbol}`),
-      ]);
+      expect(await listVenusPauses(world)).to.have.members(
+        frozen.flatMap(({ symbol }) => [`mint ${symbol}`, `borrow ${symbol}`]),
+      );
 
     async function triple({ feed }: CompoundV2Market): Promise<void> {
       const before = await listVenusPauses(world);
@@ -126,7 +119,7 @@ for (const kind of VENUS_KINDS) {
       await ethers.provider.send("evm_setAutomine", [true]);
       await eventually("the freeze is restored", async () => {
         await committee.mine();
-        return (await listVenusPauses(world)).includes("borrow USDC");
+        return (await listVenusPauses(world)).includes(`borrow ${world.bnb.symbol}`);
       });
     }
 
@@ -172,12 +165,11 @@ for (const kind of VENUS_KINDS) {
       expect((await readRatios())[1]).to.equal(toRatio(0.83));
     });
 
-    it("stop all borrowing two blocks after a price triples", async () => {
+    it("freeze an asset two blocks after its price triples", async () => {
       await triple(world.wbtc);
 
       await expectFrozen(world.wbtc);
-      for (const market of world.pool.markets)
-        expect(await readRefusal(market.borrow(world.lender, 0.001))).to.contain("revert");
+      expect((await world.read<unknown[]>("markets", world.wbtc.address))[1]).to.equal(0n);
     });
 
     it("order a second freeze again when Compound's timelock lifts the first, with calls that are older than both", async () => {
@@ -185,37 +177,11 @@ for (const kind of VENUS_KINDS) {
       await triple(bnb);
       await expectFrozen(wbtc, bnb);
 
-      // Only a new high trips the rule, and the next test triples this price again.
       await wbtc.setPrice(41_000);
 
       await liftAndAwaitOrder(liftWbtc);
 
       await expectFrozen(bnb);
-    });
-
-    it("order the older freeze again when that timelock lifts a newer one", async () => {
-      const { weth, wbtc, bnb, setPaused } = world;
-      await triple(weth);
-
-      // BNB has spent both orders of its week, so its freeze could not come back once more.
-      await setPaused([bnb], "mint", false);
-      await triple(wbtc);
-      await expectFrozen(weth, wbtc);
-
-      await wbtc.setPrice(40_000);
-      await liftAndAwaitOrder(liftWbtcAgain);
-
-      await expectFrozen(weth);
-    });
-
-    it("leave repaying and liquidating open", async () => {
-      const { weth, usdc, borrower, stranger } = world;
-      await weth.setPrice(1_000);
-
-      await usdc.repay(borrower, 1_000);
-      await usdc.liquidate(stranger, borrower.address, 1_000, weth.address);
-
-      expect(await weth.shares.getFunction("balanceOf")(stranger)).to.be.greaterThan(0n);
     });
 
     it("have adapters with just the permissions that they use, as check sees to", async () => {

@@ -24,7 +24,7 @@ export interface Collateral {
   readonly liquidate: (borrower: Account) => Promise<unknown>;
   /** The pool's other calls that free this collateral or borrow against it. */
   readonly otherExits: readonly UserCall[];
-  /** What the owner writes for each word in capitals in a call that lifts a freeze: one call for each value. */
+  /** What the owner writes for each word in capitals in a call that lifts a freeze: one call for each value. A function gives its value when the call is made. */
   readonly blanks: Readonly<Record<string, readonly unknown[]>>;
 }
 

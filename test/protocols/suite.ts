@@ -5,12 +5,14 @@ import type { Market } from "../../committee/chain/roster.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { PROTOCOLS, PROTOCOL_NAMES } from "../../committee/pool/protocols.ts";
 import { simpleLender } from "../../docs/protocols/simple-lender/protocol.ts";
+import type { Promises } from "../../scripts/tools/docs/protocols.ts";
 import { VENUS_NETWORK } from "../fixtures/adapters/deployVenus.ts";
 import { anOrder, signedBy } from "../fixtures/anOrder.ts";
 import { QUORUM } from "../fixtures/deployEmergency.ts";
 import { RUNG, UNUSED_RUNG, aGuardianPolicy } from "../fixtures/deployHooks.ts";
 import { deployOracle } from "../fixtures/deployOracle.ts";
 import { deploySteward } from "../fixtures/deploySteward.ts";
+import promises from "./promises.json" with { type: "json" };
 import type { Row } from "./row.ts";
 import { openAave } from "./rows/aave.ts";
 import { openBasic } from "./rows/basic.ts";
@@ -32,6 +34,9 @@ const ROWS = {
 } satisfies Record<string, Row>;
 
 export type RowName = keyof typeof ROWS;
+
+/** Each row's exceptions, from which the manual's table is generated. */
+export const PROMISES: Readonly<Record<RowName, Promises>> = promises;
 
 /** The protocol's own fixture, which is `pool.world`. */
 export type WorldOf<Name extends RowName> = Awaited<ReturnType<(typeof ROWS)[Name]>>["world"];
@@ -105,7 +110,7 @@ export type GuardedPool = Awaited<ReturnType<typeof guard>>;
 /** A process deploys each row once. */
 const deployed = new Map<RowName, GuardedPool>();
 
-async function openRow(name: RowName): Promise<GuardedPool> {
+export async function openRow(name: RowName): Promise<GuardedPool> {
   const guarded = deployed.get(name) ?? (await guard(ROWS[name]));
   deployed.set(name, guarded);
 

@@ -1,6 +1,5 @@
-import { createGasWallet } from "../../chain/gas-wallet.ts";
+import { addMargin, createGasWallet } from "../../chain/gas-wallet.ts";
 import { revertIn } from "../oracle.ts";
-import { quantity } from "../../chain/rpc.ts";
 import { sendAndWait } from "../../chain/send.ts";
 import { guardianAbi } from "../../lib/abi.ts";
 import { createPulse } from "../../lib/clock.ts";
@@ -25,9 +24,6 @@ export interface SendDeps extends OrderDeps {
   readonly stageMs: number;
   readonly dryRun: boolean;
 }
-
-/** Most gas for the call besides the adapter's own bound; the simulation on the pending state may use it all. */
-const SIMULATED_GAS = 10_000_000n;
 
 /** Each at a fee at least an eighth above the one before: the last is at more than 2.5 times the first. */
 const ATTEMPTS = 9;
@@ -54,18 +50,15 @@ async function submit(
   const data = guardianAbi.at(contracts.guardian).emergencyRaise(orderTuple(order), signatures).data;
   const from = addressOfKey(gasKey);
   const call = { from, to: contracts.guardian, data };
-  try {
-    await rpc.callPending({ ...call, gas: quantity(SIMULATED_GAS) }, signal);
-  } catch (error) {
+  const estimate = await rpc.send("eth_estimateGas", [call, "pending"], signal).catch((error: unknown) => {
     const why = revertIn(error);
     throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
-  }
+  });
   if (dryRun) {
     say("The guardian would act on it. Nothing was sent: this is a dry run.");
     return null;
   }
-  const estimate = BigInt((await rpc.send("eth_estimateGas", [call, "pending"], signal)) as string);
-  const hash = await sendUntilMined(order.marketId, data, (estimate * 5n) / 4n, deps);
+  const hash = await sendUntilMined(order.marketId, data, addMargin(BigInt(estimate as string)), deps);
   const { current } = await readGuardian(order, deps);
   say(`Transaction ${hash} is mined; the market stands at ${current} now.`);
   return hash;

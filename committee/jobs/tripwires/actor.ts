@@ -99,6 +99,8 @@ export class Actor {
 
   /** The pool cannot be read, so nothing is known to trip. */
   forget(pool: Hex): void {
+    this.#freezes.interrupt(pool);
+
     const orders = this.#pools.get(pool);
     if (orders !== undefined) orders.due = new Map();
   }
@@ -130,6 +132,7 @@ export class Actor {
       member: config.member,
       book: this.#book,
       contracts: { ...config.chain, guardian },
+      isRestoring: ({ watcher }, head) => this.#freezes.isRestoring(watcher, asset, head),
       onOutcome: (finding, outcome) => {
         if (outcome.frozen !== undefined) this.#freezes.begin(finding, outcome.frozen);
         alerts.conclude(finding.watcher.plan.pool, asset, outcome);

@@ -163,7 +163,7 @@ export class Alerts {
     }
   }
 
-  /** Tells once that a shared switch has undone a freeze, and once that this is over. */
+  /** Tells once that a freeze is undone, and once that this is over. */
   followUndone(pool: Hex, undone: readonly Undone[], head: Block, mayAct: (one: Undone) => boolean): void {
     const { metrics } = this.#deps;
 
@@ -181,7 +181,7 @@ export class Alerts {
     for (const [key, { alert }] of this.#undone) {
       if (alert.pool !== pool || undone.some(({ asset }) => asset === alert.asset)) continue;
 
-      const outcome = `The freeze of ${alert.name} is no longer undone: it stands again, or the DAO has lifted it.`;
+      const outcome = `The freeze of ${alert.name} is no longer undone: it stands again, the DAO has lifted it, or nodes have stopped trying to restore it. Check the asset's restriction.`;
       const ended = { ...alert, isActive: false, outcome };
       this.#undone.delete(key);
       this.#ended = [...this.#ended, ended].slice(-KEPT_ALERTS);

@@ -1,103 +1,248 @@
-import { ZeroHash } from "ethers";
-import { topicOf } from "../../chain/logs.ts";
-import type { RawLog } from "../../chain/logs.ts";
-import { quantity } from "../../chain/rpc.ts";
-import type { Rpc } from "../../chain/rpc.ts";
-import { Abi } from "../../lib/calls.ts";
-import type { Hex } from "../../lib/hex.ts";
-import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+// W6 A gap is accepted only by a decision about that asset, made after the gap appeared. In doubt, nodes freeze once more.
+import { MarketError } from "../../chain/chain-reader.ts";
+import type { Block, ChainReader, PinnedReader } from "../../chain/chain-reader.ts";
+import { readAllLogs, topicOf } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
-import { readView, readViews } from "../../chain/views.ts";
+import { quantity } from "../../chain/rpc.ts";
+import { decodeResults, encodeAggregate3, readOptionalViews, readView } from "../../chain/views.ts";
+import { RUNGS } from "../../consensus/orders/order.ts";
+import { guardianAbi, pauseAdapterAbi } from "../../lib/abi.ts";
+import { MULTICALL_CODE } from "../../lib/bytecode.ts";
+import type { Call } from "../../lib/calls.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
 import { Past } from "../../pool/past.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { Survey } from "./survey.ts";
+import { dateQueuedCall, findSearchStart, listQueuedCalls } from "./timelocks.ts";
+import type { ChainHistory, QueuedCall } from "./timelocks.ts";
 
 /** A freeze that has just ended. */
 export interface Lifting {
   readonly asset: Hex;
   readonly guardian: Hex;
+  readonly marketId: Hex;
+  /** The block at which this node first saw both the trip and the freeze. */
   readonly frozen: Pick<Block, "number" | "timestamp">;
   readonly head: Block;
+  /** The block at which the asset's previous freeze had ended. */
+  readonly lastEnd: bigint;
+  /** Whether this freeze replaced one whose lifting had not accepted the gap. */
+  readonly isRepeated: boolean;
+  /** Before this moment the node was away, and the gap may have closed meanwhile. In unix seconds. */
+  readonly watchedSince: number;
 }
 
-type Reader = Pick<Rpc, "send" | "head" | "block">;
-type ExecutionLog = RawLog & { readonly address: string };
+/** The moment whose gap is accepted, in unix seconds. Null where the lifting was no decision about this gap. */
+export type Decision = number | null | "unknown";
 
-const rolesAbi = new Abi(["function hasRole(bytes32 role, address account) view returns (bool)"]);
+type Inquiry = Lifting & ChainHistory & { readonly survey: Survey };
+type SentCall = QueuedCall | (Call & { readonly sender: Hex });
 
-/** OpenZeppelin's TimelockController. */
-const timelockAbi = new Abi([
-  "event CallExecuted(bytes32 indexed id, uint256 indexed index, address target, uint256 value, bytes data)",
-  "function getMinDelay() view returns (uint256)",
-  "function getTimestamp(bytes32 id) view returns (uint256)",
-]);
+export const FREEZE = RUNGS.indexOf("freeze");
 
-/** Where the chain does not show when a lifting was decided, a vote and its timelock are taken to have lasted this long. */
+/** People who send a call themselves may have agreed on it this long before. */
 const LONGEST_DECISION_SECONDS = 7 * 86_400;
-/** The call that ended a freeze is looked for in so many of the newest blocks. */
-const SEARCHED_BLOCKS = 100n;
+/** Each sender costs a simulation, and anybody can be one. */
+const MOST_SENDERS = 20;
+const STRANGER: Hex = `0x${"5".repeat(40)}`;
 
-/**
- * When the DAO decided to lift a freeze, in unix seconds (W6). A lifting waits in a timelock, and anybody chooses the moment
- * of its execution, so that moment says nothing. Null where the call is older than the freeze: then nobody has decided.
- */
+/** A freeze is undone while the asset's own switch is set, and another switch of the freeze is open. */
+export async function readFreeze(
+  { asset, guardian, marketId }: Pick<Lifting, "asset" | "guardian" | "marketId">,
+  survey: Survey,
+  at: PinnedReader,
+): Promise<"standing" | "undone" | "ended" | "unknown"> {
+  const [rung] = await readView(guardianAbi.at(guardian).preview(marketId), at);
+  if (Number(rung) >= FREEZE) return "standing";
+
+  const isSwitchSet = await survey.isOwnSwitchSet?.(asset, at);
+  if (isSwitchSet === null) return "unknown";
+
+  return isSwitchSet ? "undone" : "ended";
+}
+
+/** What the end of a freeze has decided. Only a second lifting counts without proof, so that the owner has the last word. */
 export async function findDecision(
   lifting: Lifting,
-  { plan, findRaise }: Survey,
-  rpc: Reader,
+  survey: Survey,
+  rpc: ChainHistory["rpc"],
   at: PinnedReader,
-): Promise<number | null> {
-  const { frozen, head } = lifting;
+): Promise<Decision> {
+  const inquiry = { ...lifting, survey, rpc, at, past: new Past(rpc, lifting.head, at) };
+  const decision = await proveDecision(inquiry).catch((): Decision => {
+    // An endpoint may have forgotten the state, or refuse a simulation or a search of logs.
+    at.signal.throwIfAborted();
+    return "unknown";
+  });
 
-  if (findRaise !== undefined) {
-    const submitted = await findRaise(frozen.number, rpc, at);
-    return submitted === null ? null : Number((await pastBlock(rpc, submitted, at.signal)).timestamp);
+  return decision === "unknown" && lifting.isRepeated ? assumeDate(lifting) : decision;
+}
+
+const assumeDate = ({ head }: Lifting): number => Number(head.timestamp) - LONGEST_DECISION_SECONDS;
+
+async function proveDecision(inquiry: Inquiry): Promise<Decision> {
+  const { asset, guardian, marketId, frozen, survey, rpc, at, past } = inquiry;
+  const block = await findEnd(inquiry);
+
+  // A pool with a timelock of its own shows when the reopening of this asset was submitted.
+  if (survey.findRaise !== undefined) {
+    const submittedIn = await survey.findRaise(frozen.number, rpc, past.at(block), { asset, block });
+    if (submittedIn === null) return null;
+
+    const calls = await listQueuedCalls(submittedIn, inquiry);
+    return dateCalls(
+      calls.filter(({ target, data }) => target === survey.plan.pool && data.includes(asset.slice(2))),
+      submittedIn,
+      inquiry,
+    );
   }
 
-  const scheduledAt = await findSchedule(lifting, plan.pool, rpc, at).catch(() => {
-    // Some endpoints refuse a search of logs without an address.
-    at.signal.throwIfAborted();
-    return null;
-  });
-  if (scheduledAt === null) return Number(head.timestamp) - LONGEST_DECISION_SECONDS;
+  // A switch that frees several assets at once speaks only of the asset for which it was set.
+  const { adapter } = await readView(guardianAbi.at(guardian).policyOf(marketId), at);
+  if ((await isSwitchShared(adapter, block, inquiry)) && !(await wasRaisedForAsset(inquiry))) return null;
 
-  return scheduledAt < frozen.timestamp ? null : Number(scheduledAt);
+  const calls = await findLiftingCalls(adapter, block, inquiry);
+  if (calls.length === 0) return "unknown";
+
+  const queued = calls.filter((call) => "operation" in call);
+  const decision = await dateCalls(queued, block, inquiry);
+  return queued.length === 0 && typeof decision === "number" ? assumeDate(inquiry) : decision;
+}
+
+/** The oldest call counts. Without any, the block's own time does. */
+async function dateCalls(calls: readonly QueuedCall[], block: bigint, inquiry: Inquiry): Promise<Decision> {
+  const { frozen, watchedSince, rpc, at } = inquiry;
+  const dates = [{ at: Number((await pastBlock(rpc, block, at.signal)).timestamp), isExact: true }];
+
+  // The calls of one proposal share their operation, or their eta.
+  const proposals = new Map(calls.map((call) => [`${call.sender} ${call.eta ?? call.operation}`, call]));
+  for (const call of proposals.values()) dates.push(await dateQueuedCall(call, inquiry));
+
+  const decidedAt = Math.min(...dates.map((date) => date.at));
+  if (decidedAt < frozen.timestamp) return null;
+
+  return decidedAt >= watchedSince && dates.every(({ isExact }) => isExact) ? decidedAt : "unknown";
+}
+
+async function hasEnded(inquiry: Inquiry, at: PinnedReader): Promise<boolean> {
+  const state = await readFreeze(inquiry, inquiry.survey, at);
+  if (state === "unknown") throw new MarketError("CALL_FAILED", "The asset's own switch cannot be read.", {});
+
+  return state === "ended";
+}
+
+/** The block in which the freeze ended. That is nearly always the newest, so the steps back begin small. */
+async function findEnd(inquiry: Inquiry): Promise<bigint> {
+  let standing = inquiry.frozen.number;
+  let ended = inquiry.head.number;
+
+  for (let step = 1n; ended - standing > 1n; step *= 2n) {
+    const half = (ended - standing) / 2n;
+    const block = ended - (step < half ? step : half);
+
+    if (await hasEnded(inquiry, inquiry.past.at(block))) ended = block;
+    else standing = block;
+  }
+  return ended;
+}
+
+/** Whether another asset's freeze ended in that block too, in a pool whose reader names no switch of the asset's own. */
+async function isSwitchShared(
+  adapter: Hex,
+  block: bigint,
+  { asset, survey, past }: Inquiry,
+): Promise<boolean> {
+  if (survey.isOwnSwitchSet !== undefined) return false;
+
+  const views = survey.assets
+    .filter((other) => other.asset !== asset)
+    .map((other) => pauseAdapterAbi.at(adapter).rungOf(survey.plan.pool, other.asset));
+  const before = await readOptionalViews(views, past.at(block - 1n));
+  const after = await readOptionalViews(
+    views.filter((_, place) => Number(before[place]) >= FREEZE),
+    past.at(block),
+  );
+
+  return after.some((rung) => Number(rung) < FREEZE);
+}
+
+async function wasRaisedForAsset({
+  guardian,
+  marketId,
+  frozen,
+  lastEnd,
+  rpc,
+  at,
+}: Inquiry): Promise<boolean> {
+  const raises = ["EmergencyRaised", "RungRaised"].map((name) => topicOf(guardianAbi, name));
+  const query = { address: guardian, topics: [raises, marketId] };
+  const logs = await readAllLogs(rpc, query, findSearchStart(frozen.number), frozen.number, at.signal);
+
+  return logs.some(
+    (log) => BigInt(log.blockNumber) > lastEnd && Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE,
+  );
 }
 
 /**
- * When the DAO's timelock scheduled a call on the asset or the pool that it has just executed; of several the oldest, and
- * null if there is none. Anybody can deploy a timelock and have it say anything, so only the guardian's admin counts.
+ * The calls of a block, by a timelock or by a plain account, that end the freeze when their sender makes them and not when a
+ * stranger does. Only calls to the contract with the switches count, because any other may merely release an older decision.
  */
-async function findSchedule(
-  lifting: Lifting,
-  pool: Hex,
-  rpc: Reader,
-  at: PinnedReader,
-): Promise<bigint | null> {
-  const { asset, guardian, frozen, head } = lifting;
-  const from = head.number - SEARCHED_BLOCKS > frozen.number ? head.number - SEARCHED_BLOCKS : frozen.number;
-  const query = {
-    fromBlock: quantity(from),
-    toBlock: quantity(head.number),
-    topics: [topicOf(timelockAbi, "CallExecuted")],
+async function findLiftingCalls(adapter: Hex, block: bigint, inquiry: Inquiry): Promise<SentCall[]> {
+  const { plan, protocol } = inquiry.survey;
+  const switches =
+    (protocol && (await PROTOCOLS[protocol].controls?.findEmitter?.(plan.pool, inquiry.at))) ?? plan.pool;
+
+  const sent = await Promise.all([listQueuedCalls(block, inquiry), listTransactions(block, inquiry)]);
+  const bySender = Map.groupBy(
+    sent.flat().filter(({ target }) => target === switches || target === adapter),
+    ({ sender }) => sender,
+  );
+  if (bySender.size > MOST_SENDERS) return [];
+
+  const found = [...bySender].map(async ([sender, calls]) => {
+    const isLiftedBy = (account: Hex): Promise<boolean> =>
+      hasEnded(inquiry, simulate(account, calls, block - 1n, inquiry));
+    return (await isLiftedBy(sender)) && !(await isLiftedBy(STRANGER)) ? calls : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+async function listTransactions(block: bigint, { rpc, at }: Inquiry): Promise<SentCall[]> {
+  const { transactions } = (await rpc.send(
+    "eth_getBlockByNumber",
+    [quantity(block), true],
+    at.signal,
+    null,
+    true,
+  )) as {
+    transactions: readonly { from: string; to?: string | null; input: Hex }[];
   };
-  const logs = (await rpc.send("eth_getLogs", [query], at.signal, null, true)) as readonly ExecutionLog[];
 
-  const past = new Past(rpc, head, at);
-  const readSchedule = async ({ address, topics, blockNumber }: ExecutionLog): Promise<bigint[]> => {
-    if (!(await readView(rolesAbi.at(guardian).hasRole(ZeroHash, address), at))) return [];
+  return transactions.flatMap(({ from, to, input }) =>
+    to ? { sender: lowerHex(from), target: lowerHex(to), data: input } : [],
+  );
+}
 
-    const timelock = timelockAbi.at(address);
-    const before = past.at(BigInt(blockNumber) - 1n);
-    const [readyAt, delay] = await readViews(
-      [timelock.getTimestamp(topics[1] ?? ""), timelock.getMinDelay()],
-      before,
+/** Reads a block's state as it would be after these calls. A state override lets the sender make them, and then the reads. */
+function simulate(
+  sender: Hex,
+  calls: readonly Call[],
+  block: bigint,
+  { rpc, at, past }: Inquiry,
+): PinnedReader {
+  const call: ChainReader["call"] = async (target, data, _, signal) => {
+    const batch = { to: sender, data: encodeAggregate3([...calls, { target, data }]) };
+    const answer = await rpc.send(
+      "eth_call",
+      [batch, quantity(block), { [sender]: { code: MULTICALL_CODE } }],
+      signal,
+      "0x",
+      true,
     );
 
-    return [readyAt - delay];
+    return decodeResults(answer as Hex, calls.length + 1, at).at(-1)?.data ?? "0x";
   };
 
-  const related = logs.filter(({ data }) => data.includes(asset.slice(2)) || data.includes(pool.slice(2)));
-  const times = (await Promise.all(related.map(readSchedule))).flat();
-
-  return times.sort((a, b) => Number(a - b))[0] ?? null;
+  return { ...at, reader: { ...past.at(block).reader, call } };
 }

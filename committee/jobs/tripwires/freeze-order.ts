@@ -28,10 +28,14 @@ export const freezeOrder = (view: MarketView, at: number, reason: string): Order
 
 export const isFrozen = ({ current }: GuardianView): boolean => RUNGS.indexOf(current) >= RUNGS.indexOf(RUNG);
 
-/** The first of these markets that is frozen or takes an order to freeze; else why none does. */
+/**
+ * The first of these markets that is frozen or takes an order to freeze; else why none does.
+ * @param isRestoring Bringing back a freeze that nobody decided to end may take the last order.
+ */
 export async function findMarket(
   marketIds: readonly Hex[],
   deps: Omit<Parameters<typeof readGuardian>[1], "say">,
+  isRestoring = false,
 ): Promise<MarketView | string> {
   const faults: string[] = [];
   for (const marketId of marketIds) {
@@ -41,7 +45,7 @@ export async function findMarket(
     };
     const own = [...faultsOf(freezeOrder(view, Number(view.block.timestamp), ""), view)];
     // Orders to pause have a budget of their own, where the policy takes them.
-    if (view.ceiling === RUNG && view.raisesLeft === 1)
+    if (view.ceiling === RUNG && view.raisesLeft === 1 && !isRestoring)
       own.push(
         "Only one emergency order is left for this market, and that is kept for people: use sign-pause.",
       );

@@ -25,6 +25,7 @@ import type { Finding } from "./watcher.ts";
 export interface FreezerDeps extends SendDeps, Pick<NodeDeps, "reportKey" | "metrics" | "dryRun"> {
   readonly contracts: OrderContracts;
   readonly book: SignatureBook;
+  readonly isRestoring?: (ground: Ground, head: Block) => boolean;
   readonly onOutcome: (ground: Ground, outcome: Outcome) => void;
 }
 
@@ -67,7 +68,7 @@ interface Case {
 /**
  * Gets one asset frozen. It signs only while this node's own readings give it a ground, whatever its peers say.
  *
- * - W6 Rules never spend the last order that people have.
+ * - W6 Rules spend the last order that people have only to bring back a freeze that ended without a decision.
  * - W7 Nothing that a peer says is waited for before an order is signed or sent.
  */
 export class Freezer {
@@ -125,7 +126,12 @@ export class Freezer {
     const { member, reportKey, book } = this.#deps;
     if (this.#turn?.hash !== head.hash) {
       const ids = marketsOf(roster.markets, watcher.plan.pool, asset).map(({ id }) => id);
-      this.#turn = { hash: head.hash, view: await findMarket(ids, this.#deps), checked: new Map() };
+      const isRestoring = this.#deps.isRestoring?.(findings[0], head);
+      this.#turn = {
+        hash: head.hash,
+        view: await findMarket(ids, this.#deps, isRestoring),
+        checked: new Map(),
+      };
     }
     const { view, checked } = this.#turn;
     if (typeof view === "string") return { kind: "refused", sentence: view };

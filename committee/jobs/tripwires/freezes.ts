@@ -1,30 +1,25 @@
 import { id } from "ethers";
 import { settledBefore } from "../../chain/log-cursor.ts";
-import { isRefused, readAllLogs, topicOf } from "../../chain/logs.ts";
+import { isRefused } from "../../chain/logs.ts";
 import type { Market } from "../../chain/roster.ts";
 import type { Rpc } from "../../chain/rpc.ts";
-import { guardianAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
-import { readOptionalView, readView } from "../../chain/views.ts";
-import { RUNGS } from "../../consensus/orders/order.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
-import { areAlike, isBeyond, narrowed, NOTHING, standing, stoodSince, updateStood } from "./accepted.ts";
-import type { Accepted, Stood } from "./accepted.ts";
-import { findDecision } from "./decision.ts";
+import { areAlike, narrowed, NOTHING } from "./accepted.ts";
+import { findDecision, readFreeze } from "./decision.ts";
+import { addLook, beginFreeze, endFreeze, isOwed, needsOrder, standingIn } from "./freeze-note.ts";
+import type { End, Freeze, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
+import { listOrdered, listStanding } from "./ordered.ts";
 import type { Undone } from "./undone.ts";
 import type { Finding, Watcher } from "./watcher.ts";
 
-/** One asset's last freeze. */
-interface Note {
-  /** Null once the freeze is over. `standing` and `later` are what has stood during it; 0.5.0 stored no `later`. */
-  readonly frozen: (Frozen & { readonly standing: Accepted; readonly later?: readonly Accepted[] }) | null;
-  /** By the last lifting. */
-  readonly accepted: Accepted;
-  /** The block at which this node saw the freeze end. Releases up to 0.7.0 stored none. */
-  readonly end?: Pick<Block, "number" | "timestamp">;
+interface AssetLook extends WatchedAsset {
+  readonly guardian: Hex;
+  readonly head: Block;
+  readonly at: PinnedReader;
 }
 
 /** A freeze of this age is taken to be final. */
@@ -33,7 +28,6 @@ const FINAL_SECONDS = 3_600n;
 const ANSWERED_SECONDS = 600;
 /** The guardian's orders are searched for this often. */
 const SEARCH_SECONDS = 60n;
-const FREEZE = RUNGS.indexOf("freeze");
 
 const keyOf = ({ plan }: Watcher, asset: Hex) => id(`${plan.pool} ${asset}`) as Hex;
 
@@ -43,10 +37,16 @@ const LIFTED: Outcome = {
     "The DAO has lifted the freeze. It is ordered again only if things are clearly worse than when the DAO decided.",
 };
 
-const UNDONE: Outcome = {
+const UNDECIDED: Outcome = {
   kind: "lifted",
   sentence:
-    "A call that is older than the freeze has ended it. Nobody has accepted the gap, so the rules act again.",
+    "The freeze has ended by a decision that is older than the gap, or about another asset. Nobody has accepted the gap, so the rules act again.",
+};
+
+const UNDATED: Outcome = {
+  kind: "lifted",
+  sentence:
+    "The freeze has ended, but this node cannot tell that this was decided after the gap appeared. The rules act once more, and a second lifting accepts the gap.",
 };
 
 type Reader = Pick<Rpc, "send" | "head" | "block">;
@@ -59,6 +59,8 @@ export class Freezes {
   readonly #rpc: Reader;
   /** The keys of the freezes that were undone at the newest look. */
   readonly #undone = new Set<Hex>();
+  /** The pools whose last look has worked, in this process. */
+  readonly #followed = new Set<Hex>();
   /** By pool, the block up to which the guardian's orders are known. */
   readonly #searched = new Map<Hex, Block>();
 
@@ -70,21 +72,15 @@ export class Freezes {
 
   /** Why a trip needs no order; null where it needs one. */
   answerTo(finding: Finding): Outcome | null {
-    const { watcher, asset, rule } = finding;
+    const { watcher, asset } = finding;
     const note = this.#notes.all.get(keyOf(watcher, asset)) ?? this.#adopt(finding);
     if (note === undefined || this.#undone.has(keyOf(watcher, asset))) return null;
     if (note.frozen !== null)
       return { kind: "frozen", sentence: `The market is frozen at block ${note.frozen.block.number}.` };
-    const isNew = isBeyond(
-      note.accepted,
-      finding,
-      watcher.seriesOf(asset, rule),
-      watcher.plan.limitsOf(asset),
-    );
-    return isNew || note.accepted.at === 0 ? null : LIFTED;
+    return needsOrder(note.accepted, finding) ? null : LIFTED;
   }
 
-  /** The freezes of a pool that a shared switch had undone at the last `follow`. */
+  /** The freezes of a pool that were undone at the last `follow`. */
   listUndone(watcher: Watcher, { timestamp }: Block): readonly Undone[] {
     return watcher.survey.assets
       .filter(({ asset }) => this.#undone.has(keyOf(watcher, asset)))
@@ -108,11 +104,11 @@ export class Freezes {
     const isDue = last === undefined || head.timestamp - last.timestamp >= SEARCH_SECONDS;
     if (survey.isOwnSwitchSet === undefined || own.length === 0 || !isDue) return;
 
-    const search =
-      last === undefined
-        ? this.#listStanding(watcher, guardian, own, head, at)
-        : this.#listOrdered(watcher, guardian, own, [settledBefore(last.number), head.number], at);
-    const ordered = await search.catch((error: unknown) => {
+    const findEnd = (asset: Hex): End | undefined => this.#notes.all.get(keyOf(watcher, asset))?.end;
+    const search = { guardian, markets: own, head, at, findEnd };
+    const found =
+      last === undefined ? listStanding(search) : listOrdered(search, settledBefore(last.number), this.#rpc);
+    const ordered = await found.catch((error: unknown) => {
       // These logs may be gone for good, so the next look begins as after a start.
       if (isRefused(error)) this.#searched.delete(plan.pool);
       throw error;
@@ -125,126 +121,106 @@ export class Freezes {
     this.#searched.set(plan.pool, head);
   }
 
-  /**
-   * The markets that are frozen now, and have spent an order to freeze within their budget's period. That order is known to be
-   * newer than a lifting only if the lifting is older than the period. This needs no old logs, which endpoints may refuse.
-   */
-  async #listStanding(
-    watcher: Watcher,
-    guardian: Hex,
-    markets: readonly Market[],
-    head: Block,
-    at: PinnedReader,
-  ) {
-    const its = guardianAbi.at(guardian);
-    const found = markets.map(async (market) => {
-      const [[rung], { emergency, budgetPeriod }, ofFreeze, { raisesLeft }] = await Promise.all([
-        readView(its.preview(market.id), at),
-        readView(its.policyOf(market.id), at),
-        readOptionalView(its.ordersLeft(market.id, FREEZE), at),
-        readView(its.emergencyStateOf(market.id), at),
-      ]);
+  begin({ watcher, asset }: WatchedAsset, frozen: Frozen): void {
+    const note = this.#notes.all.get(keyOf(watcher, asset)) ?? { frozen: null, accepted: NOTHING };
+    if (note.frozen !== null) return;
 
-      // A guardian of 0.3.0 has one budget for all rungs.
-      const left = ofFreeze ?? raisesLeft;
-      const { end } = this.#notes.all.get(keyOf(watcher, market.subject)) ?? {};
-      const isNew = end === undefined || head.timestamp - end.timestamp > budgetPeriod;
-      return Number(rung) >= FREEZE && left !== emergency.budget && isNew ? [market] : [];
-    });
-
-    return (await Promise.all(found)).flat();
+    this.#put(watcher, asset, { ...note, frozen: beginFreeze({ watcher, asset }, frozen, note.accepted) });
+    this.#undone.delete(keyOf(watcher, asset));
   }
 
-  /** The markets that an order has frozen in these blocks, after their last lifting. */
-  async #listOrdered(
-    watcher: Watcher,
-    guardian: Hex,
-    markets: readonly Market[],
-    [from, to]: readonly [bigint, bigint],
-    { signal }: PinnedReader,
-  ): Promise<readonly Market[]> {
-    const query = { address: guardian, topics: [topicOf(guardianAbi, "EmergencyRaised")] };
-    const logs = await readAllLogs(this.#rpc, query, from > 0n ? from : 0n, to, signal);
-    const freezes = logs.filter((log) => Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE);
+  /** Whether an order would only bring back a freeze that has ended without a decision. */
+  isRestoring(watcher: Watcher, asset: Hex, head: Block): boolean {
+    const key = keyOf(watcher, asset);
 
-    return markets.filter(({ id: marketId, subject }) => {
-      const liftedIn = this.#notes.all.get(keyOf(watcher, subject))?.end?.number ?? -1n;
-      return freezes.some(
-        ({ topics, blockNumber }) => topics[1] === marketId && BigInt(blockNumber) > liftedIn,
-      );
-    });
-  }
-
-  begin(
-    { watcher, asset }: Pick<Finding, "watcher" | "asset">,
-    { marketId, block: { number, hash, timestamp } }: Frozen,
-  ): void {
-    const { frozen = null, accepted = NOTHING } = this.#notes.all.get(keyOf(watcher, asset)) ?? {};
-    if (frozen !== null) return;
-    const now = standingIn(watcher, asset, accepted);
-    this.#put(watcher, asset, {
-      frozen: { marketId, block: { number, hash, timestamp }, standing: now },
-      accepted,
-    });
+    return this.#undone.has(key) || isOwed(this.#notes.all.get(key)?.end, head);
   }
 
   /** Sees to the assets of one pool. Resolves with those whose freeze has ended, and how. */
   async follow(watcher: Watcher, guardian: Hex, head: Block, at: PinnedReader): Promise<Map<Hex, Outcome>> {
     const ended = new Map<Hex, Outcome>();
-    const followOne = async (asset: Hex) => {
-      const note = this.#notes.all.get(keyOf(watcher, asset));
-      if (note === undefined) return;
-      const { frozen, accepted } = note;
-      if (frozen === null) {
-        const left = narrowed(accepted, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
-        if (!areAlike(left, accepted)) this.#put(watcher, asset, { ...note, accepted: left });
-        return;
-      }
-      // The order was confirmed at a newer block than this look's.
-      if (head.number < frozen.block.number) return;
-      const [[rung], isGone] = await Promise.all([
-        readView(guardianAbi.at(guardian).preview(frozen.marketId), at),
-        this.#isReorganised(frozen.block, head, at.signal),
-      ]);
-      const stood: Stood = [frozen.standing, ...(frozen.later ?? [])];
-      const isStanding = Number(rung) >= FREEZE;
-      const isSwitchSet = !isStanding && (await watcher.survey.isOwnSwitchSet?.(asset, at));
+    const followOne = async (asset: Hex): Promise<void> => {
+      const key = keyOf(watcher, asset);
+      const stored = this.#notes.all.get(key);
+      if (stored === undefined) return;
 
-      // Only the asset's own switch shows a decision about it, so the note stays until that opens.
-      if (isSwitchSet === true) {
-        this.#undone.add(keyOf(watcher, asset));
-        return;
-      }
+      const left = narrowed(
+        stored.accepted,
+        watcher.seriesOf(asset, "price-gap"),
+        watcher.plan.limitsOf(asset),
+      );
+      const note = areAlike(left, stored.accepted) ? stored : { ...stored, accepted: left };
+      if (note !== stored) this.#put(watcher, asset, note);
 
-      // A switch that cannot be read changes nothing.
-      if (isSwitchSet === null) return;
-      this.#undone.delete(keyOf(watcher, asset));
+      const outcome = await this.#followFreeze(note, { watcher, asset, guardian, head, at });
+      if (outcome !== null) ended.set(asset, outcome);
 
-      if (isStanding) {
-        const now = updateStood(stood, watcher.seriesOf(asset, "price-gap"), watcher.plan.limitsOf(asset));
-        const [first, ...later] = now;
-        const block = isGone
-          ? { number: head.number, hash: head.hash, timestamp: head.timestamp }
-          : frozen.block;
-        if (isGone || differ(now, stood))
-          this.#put(watcher, asset, { frozen: { ...frozen, block, standing: first, later }, accepted });
-        return;
-      }
-
-      const lifting = { asset, guardian, frozen: frozen.block, head };
-      const decidedAt = isGone ? null : await findDecision(lifting, watcher.survey, this.#rpc, at);
-      this.#put(watcher, asset, {
-        frozen: null,
-        accepted: decidedAt === null ? accepted : stoodSince(stood, decidedAt),
-        ...(!isGone && { end: { number: head.number, timestamp: head.timestamp } }),
-      });
-
-      const sentence = `Block ${frozen.block.number}, at which the market was frozen, was reorganised away.`;
-      ended.set(asset, isGone ? { kind: "reorganised", sentence } : decidedAt === null ? UNDONE : LIFTED);
+      const { frozen, end } = this.#notes.all.get(key) ?? note;
+      if (frozen === null) this.#setUndone(key, end?.owed === "always" && isOwed(end, head));
     };
+
     if (this.#notes.all.size > 0)
       await Promise.all(watcher.survey.assets.map(({ asset }) => followOne(asset)));
+
+    this.#followed.add(watcher.plan.pool);
     return ended;
+  }
+
+  /** The pool cannot be read, so a gap may close unseen. */
+  interrupt(pool: Hex): void {
+    this.#followed.delete(pool);
+  }
+
+  async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
+    const { watcher, asset, guardian, head, at } = look;
+
+    // The order may have been confirmed at a newer block than this look's.
+    if (note.frozen === null || head.number < note.frozen.block.number) return null;
+
+    const { marketId, block } = note.frozen;
+    const [state, isGone] = await Promise.all([
+      readFreeze({ asset, guardian, marketId }, watcher.survey, at),
+      this.#isReorganised(block, head, at.signal),
+    ]);
+
+    // A switch that cannot be read changes nothing.
+    if (state === "unknown") return null;
+    this.#setUndone(keyOf(watcher, asset), state === "undone");
+
+    const freeze = addLook(note.frozen, look, head, !this.#followed.has(watcher.plan.pool));
+    if (state !== "ended") {
+      const frozen = isGone ? { ...freeze, block: head } : freeze;
+      if (frozen !== note.frozen) this.#put(watcher, asset, { ...note, frozen });
+      return null;
+    }
+    if (!isGone) return this.#end(note, freeze, look);
+
+    this.#put(watcher, asset, { ...note, frozen: null });
+    return {
+      kind: "reorganised",
+      sentence: `Block ${block.number}, at which the market was frozen, was reorganised away.`,
+    };
+  }
+
+  async #end(
+    note: Note,
+    freeze: Freeze,
+    { watcher, asset, guardian, head, at }: AssetLook,
+  ): Promise<Outcome> {
+    const { marketId, block: frozen, watchedSince = 0 } = freeze;
+    const earlier = { lastEnd: note.end?.number ?? 0n, isRepeated: isOwed(note.end, frozen) };
+    const lifting = { asset, guardian, marketId, frozen, head, watchedSince, ...earlier };
+    const decision = await findDecision(lifting, watcher.survey, this.#rpc, at);
+
+    this.#put(watcher, asset, endFreeze(freeze, note.accepted, decision, { watcher, asset }, head));
+
+    if (typeof decision === "number") return LIFTED;
+    return decision === null ? UNDECIDED : UNDATED;
+  }
+
+  #setUndone(key: Hex, isUndone: boolean): void {
+    if (isUndone) this.#undone.add(key);
+    else this.#undone.delete(key);
   }
 
   /** An endpoint that does not know the block may only be behind. */
@@ -256,7 +232,7 @@ export class Freezes {
   #adopt({ watcher, asset, rule, trip }: Finding): Note | undefined {
     const last = this.#answered.all.get(id(`${watcher.plan.pool} ${asset} ${rule}`) as Hex) ?? -Infinity;
     if ((trip.evidence.at(-1)?.at ?? 0) - last > ANSWERED_SECONDS) return undefined;
-    const note = { frozen: null, accepted: standingIn(watcher, asset, NOTHING) };
+    const note = { frozen: null, accepted: standingIn({ watcher, asset }, NOTHING) };
     this.#put(watcher, asset, note);
     return note;
   }
@@ -265,9 +241,3 @@ export class Freezes {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
 }
-
-const standingIn = (watcher: Watcher, asset: Hex, before: Accepted): Accepted =>
-  standing(watcher.seriesOf(asset, "price-gap"), before, watcher.plan.limitsOf(asset));
-
-const differ = (a: Stood, b: Stood): boolean =>
-  a.length !== b.length || a.some((entry, place) => !areAlike(entry, b[place] as Accepted));

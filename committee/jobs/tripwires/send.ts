@@ -1,3 +1,4 @@
+import { addMargin } from "../../chain/gas-wallet.ts";
 import { concat, toUtf8Bytes } from "ethers";
 import { revertIn } from "../../consensus/oracle.ts";
 import { sendAndWait } from "../../chain/send.ts";
@@ -60,7 +61,7 @@ export async function sendInTurn(
     const why = revertIn(error);
     throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
   });
-  const gas = (BigInt(estimate as string) * 5n) / 4n;
+  const gas = addMargin(BigInt(estimate as string));
   const { marketId } = order;
   const members = signatures.map((one) => one.member);
   const onSent: Outgoing["onSent"] = ({ hash: txHash }) => {

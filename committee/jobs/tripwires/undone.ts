@@ -1,10 +1,9 @@
-// A freeze that a shared switch has undone. It is the ground for a new order, whether or not a rule still trips.
+// A freeze that has been opened without a decision about it. It is the ground for a new order, whether or not a rule still trips.
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { AlertState } from "./types.ts";
 import type { Watcher } from "./watcher.ts";
 
-/** At the newest block, the asset's own switch is still set, and borrowing is open. */
 export interface Undone {
   readonly watcher: Watcher;
   readonly asset: Hex;
@@ -27,7 +26,7 @@ export const toUndoneAlert = (
   block: Number(head.number),
   time: at,
   isActive: true,
-  sentence: `Borrowing has reopened while the supply of ${name} is still paused, so its freeze is undone.`,
+  sentence: `Borrowing has reopened without a decision about ${name}, so its freeze is undone.`,
   outcome: mayAct
     ? "The members are asked to freeze it again. If borrowing stays open for more than a few blocks, order the freeze with sign-pause."
     : "No rule is set to act on it here, so order the freeze again with sign-pause.",

@@ -68,8 +68,8 @@ function listNamed(pool: Hex, { pools }: TimelineConfig, tables: Tables): Hex[] 
   return [...new Set([...configured, ...seen])] as Hex[];
 }
 
-async function readPoolLimits(
-  { pool, protocol }: PoolSource,
+export async function readPoolLimits(
+  { pool, protocol }: Pick<PoolSource, "pool" | "protocol">,
   named: readonly Hex[],
   at: PinnedReader,
 ): Promise<Limit[]> {

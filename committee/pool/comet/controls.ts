@@ -10,6 +10,9 @@ const pauseAbi = new Abi(["function pause(bool, bool, bool, bool, bool)"]);
 /** In the order of `pause`. As in `stopOf`, a market without supply is paused, and one without withdrawals is frozen. */
 const FLAGS = ["paused", "transfer-off", "frozen", "liquidation-off"] as const;
 
+export const describeUnpausing = (pool: string): string =>
+  `pause(false, false, false, false, false) on the market ${pool}`;
+
 export const cometControls: Controls = {
   events: {
     ...FINE_PAUSE_EVENTS,
@@ -46,7 +49,7 @@ export const cometControls: Controls = {
 
     const coarse = set
       .filter((setting) => setting !== "transfer-off" || !set.includes("frozen"))
-      .map((setting) => ({ asset: pool, setting, isEndedBy }));
+      .map((setting) => ({ asset: pool, setting, calls: [describeUnpausing(pool)], isEndedBy }));
 
     return [...coarse, ...(await readFinePauses(pool, at))];
   },

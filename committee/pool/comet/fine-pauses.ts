@@ -3,18 +3,21 @@ import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalViews, readView } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { matchCalls } from "../controls.ts";
 import type { Controls, ReadChanges, SetSwitch } from "../controls.ts";
 import { cometAbi } from "./abi.ts";
 
-const flagsAbi = new Abi([
+export const flagsAbi = new Abi([
+  "function activateCollateral(uint24 index)",
   "function collateralsSupplyPauseFlags() view returns (uint24)",
   "function collateralsTransferPauseFlags() view returns (uint24)",
   "function collateralsWithdrawPauseFlags() view returns (uint24)",
+  "function deactivatedCollaterals() view returns (uint24)",
   "function extendedPauseFlags() view returns (uint24)",
 ]);
 
 /** In the order of the bits of `extendedPauseFlags`. */
-const OF_POOL = [
+export const OF_POOL = [
   ["LendersWithdraw", "withdraw-off"],
   ["BorrowersWithdraw", "borrowing-off"],
   ["CollateralSupply", "supply-off"],
@@ -31,7 +34,7 @@ const OF_COLLATERAL = [
   ["Transfer", "transfer-off"],
 ] as const;
 
-const listBits = (flags: bigint | null | undefined): number[] =>
+export const listBits = (flags: bigint | null | undefined): number[] =>
   Array.from({ length: 24 }, (_, bit) => bit).filter((bit) => ((flags ?? 0n) >> BigInt(bit)) % 2n === 1n);
 
 const readCollateral = async (pool: Hex, index: number, at: PinnedReader): Promise<Hex> =>
@@ -48,12 +51,28 @@ export const FINE_PAUSE_EVENTS: Controls["events"] = Object.fromEntries([
       { asset: await readCollateral(pool, Number(index), at), setting, isSet: flag === true },
     ],
   ]),
+  ...["Deactivated", "Activated"].map((name): [string, ReadChanges] => [
+    `Collateral${name}(uint24 index)`,
+    async ({ index }, pool, at) => [
+      {
+        asset: await readCollateral(pool, Number(index), at),
+        setting: "frozen",
+        isSet: name === "Deactivated",
+      },
+    ],
+  ]),
 ]);
+
+export const describeActivation = (pool: Hex, index: number): string =>
+  `activateCollateral(${index}) on the market ${pool}, as its governor`;
 
 export async function readFinePauses(pool: Hex, at: PinnedReader): Promise<SetSwitch[]> {
   const market = flagsAbi.at(pool);
   const views = OF_COLLATERAL.map(([name]) => market[`collaterals${name}PauseFlags`]());
-  const [extended, ...byCollateral] = await readOptionalViews([market.extendedPauseFlags(), ...views], at);
+  const [extended, deactivated, ...byCollateral] = await readOptionalViews(
+    [market.extendedPauseFlags(), market.deactivatedCollaterals(), ...views],
+    at,
+  );
 
   const set = OF_POOL.filter((_, bit) => listBits(extended).includes(bit));
   const ofPool = [...Map.groupBy(set, ([, setting]) => setting)].map(([setting, same]) => ({
@@ -62,13 +81,23 @@ export async function readFinePauses(pool: Hex, at: PinnedReader): Promise<SetSw
     calls: same.map(([name]) => `pause${name}(false) on the market ${pool}`),
   }));
 
+  const frozen = listBits(deactivated).map(async (index): Promise<SetSwitch> => ({
+    asset: await readCollateral(pool, index, at),
+    setting: "frozen",
+    calls: [describeActivation(pool, index)],
+    isEndedBy: matchCalls(market.activateCollateral(index)),
+  }));
+
+  // A deactivation includes the pauses of supplying and transferring, and only an activation lifts them.
   const ofCollaterals = OF_COLLATERAL.flatMap(([name, setting], row) =>
-    listBits(byCollateral[row]).map(async (index) => ({
-      asset: await readCollateral(pool, index, at),
-      setting,
-      calls: [`pauseCollateralAsset${name}(${index}, false) on the market ${pool}`],
-    })),
+    listBits(byCollateral[row])
+      .filter((index) => name === "Withdraw" || !listBits(deactivated).includes(index))
+      .map(async (index) => ({
+        asset: await readCollateral(pool, index, at),
+        setting,
+        calls: [`pauseCollateralAsset${name}(${index}, false) on the market ${pool}`],
+      })),
   );
 
-  return [...ofPool, ...(await Promise.all(ofCollaterals))];
+  return [...ofPool, ...(await Promise.all([...frozen, ...ofCollaterals]))];
 }

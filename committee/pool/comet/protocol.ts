@@ -8,7 +8,8 @@ import { FREE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { cometAbi } from "./abi.ts";
-import { cometControls } from "./controls.ts";
+import { cometControls, describeUnpausing } from "./controls.ts";
+import { describeActivation, flagsAbi, listBits } from "./fine-pauses.ts";
 import { openComet } from "./loans.ts";
 import { findCometTerms } from "./probes.ts";
 import { readCometUsage } from "./usage.ts";
@@ -17,8 +18,15 @@ export const comet: Protocol = {
   words: {
     title: "Compound v3 market",
     stops: {
-      frozen: "You can repay and add collateral. You cannot withdraw or borrow anything. Liquidations go on.",
+      frozen:
+        "You can repay and add other collateral. You cannot withdraw or borrow anything. Liquidations go on.",
       paused: "You cannot repay or add collateral. Interest goes on.",
+    },
+    orders: {
+      "borrow-off": "no new borrowing against any collateral",
+      freeze:
+        "no borrowing or withdrawing against the asset; on an older market, or with an adapter up to 0.8.0, no withdrawal by anybody",
+      pause: "nothing goes on in the whole market, not even repayments and liquidations",
     },
   },
   list,
@@ -27,14 +35,21 @@ export const comet: Protocol = {
   loans: "by-debt",
   otherNames: /compound.?(?:v?3|iii)/i,
   countsInUsd: false,
-  async stopOf(pool, _, at) {
+  async stopOf(pool, asset, at) {
     const market = cometAbi.at(pool);
-    const [supply, withdraw] = await readOptionalViews(
-      [market.isSupplyPaused(), market.isWithdrawPaused()],
+    const [supply, withdraw, deactivated, info] = await readOptionalViews(
+      [
+        market.isSupplyPaused(),
+        market.isWithdrawPaused(),
+        flagsAbi.at(pool).deactivatedCollaterals(),
+        market.getAssetInfoByAddress(asset),
+      ],
       at,
     );
     if (supply === null || withdraw === null) return null;
-    return supply ? "paused" : withdraw ? "frozen" : "none";
+
+    const isDeactivated = listBits(deactivated).includes(Number(info?.[0]));
+    return supply ? "paused" : withdraw || isDeactivated ? "frozen" : "none";
   },
   healthOf: (pool, borrower) =>
     mapView(cometAbi.at(pool).isLiquidatable(borrower), (isDue) => ({ isDue, health: null })),
@@ -45,10 +60,11 @@ export const comet: Protocol = {
 
 async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
   const market = cometAbi.at(pool);
-  const [lent, lentFeed, count] = await Promise.all([
+  const [lent, lentFeed, count, deactivated] = await Promise.all([
     addressAt(market.baseToken(), at),
     addressAt(market.baseTokenPriceFeed(), at),
     answerAt(market.numAssets(), at),
+    answerAt(flagsAbi.at(pool).deactivatedCollaterals(), at),
   ]);
   if (lent === null || lentFeed === null || count === null) return null;
   const listing = async (asset: Hex, feed: Hex): Promise<Listing> => ({
@@ -64,10 +80,20 @@ async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
     );
     return { ...(await listing(asset, priceFeed)), bufferBps: bufferOf(borrowFactor, liquidateFactor) };
   });
+  const assets = await Promise.all([listing(lent, lentFeed), ...collaterals]);
+
   return {
     lent,
-    assets: await Promise.all([listing(lent, lentFeed), ...collaterals]),
+    assets,
     notBefore: Date.UTC(2022, 6) / 1_000,
-    liftOf: () => [`pause(false, false, false, false, false) on the market ${pool}`],
+    liftOf(asset) {
+      const index = assets.slice(1).findIndex((one) => one.asset === asset);
+      if (deactivated === null || index < 0) return [describeUnpausing(pool)];
+
+      return [
+        `${describeActivation(pool, index)}, if the collateral is deactivated`,
+        `${describeUnpausing(pool)}, if the freeze has paused withdrawals`,
+      ];
+    },
   };
 }

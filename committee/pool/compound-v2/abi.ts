@@ -60,6 +60,7 @@ export const venusAbi = new Abi([
   "function getVAIRepayAmount(address account) view returns (uint256)",
   "function isForcedLiquidationEnabled(address market) view returns (bool)",
   "function lastPoolId() view returns (uint96)",
+  "function mintCap() view returns (uint256)",
   "function mintedVAIs(address account) view returns (uint256)",
   "function poolMarkets(uint96 id, address market) view returns (bool isListed, uint256 collateralFactor, bool earnsXvs, uint256 threshold, uint256 incentive)",
   "function poolRegistry() view returns (address)",

@@ -1,5 +1,5 @@
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
+import { readOptionalView, readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Call, View } from "../../lib/calls.ts";
 import { lowerHex } from "../../lib/hex.ts";
@@ -10,6 +10,7 @@ import type { Controls, ReadChanges, SetSwitch, Switch } from "../controls.ts";
 import { comptrollerAbi, marketAbi, venusAbi } from "./abi.ts";
 import { groupByAsset, readComptroller, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
+import { readEModeRatios } from "./venus.ts";
 
 const adminAbi = new Abi([
   "function _setActionsPaused(address[] markets, uint8[] actions, bool paused)",
@@ -114,9 +115,24 @@ export const compoundV2Controls: Controls = {
     const groups = groupByAsset(comptroller.markets.filter(({ isListed }) => isListed));
     const ofAssets = groups.map((markets) => readAssetSwitches(pool, comptroller, markets, at));
 
-    return (await Promise.all([readPoolSwitches(pool, comptroller, at), ...ofAssets])).flat();
+    const switches = (await Promise.all([readPoolSwitches(pool, comptroller, at), ...ofAssets])).flat();
+    const ofVai = comptroller.venus === "core" ? await describeVaiReopening(pool, at) : [];
+
+    return switches.map((one) =>
+      one.setting === "borrowing-off" ? { ...one, calls: [...(one.calls ?? []), ...ofVai] } : one,
+    );
   },
 };
+
+/** Minting VAI is borrowing too, and the guardian stops both together. */
+async function describeVaiReopening(pool: Hex, at: PinnedReader): Promise<string[]> {
+  const minter = await readView(venusAbi.at(pool).vaiController(), at);
+  if ((await readOptionalView(venusAbi.at(minter).mintCap(), at)) !== 0n) return [];
+
+  return [
+    `setMintCap(CAP) on the VAI controller ${minter}, if the restriction's transaction has a NewVAIMintCap event`,
+  ];
+}
 
 async function readPoolSwitches(pool: Hex, { venus }: Comptroller, at: PinnedReader): Promise<SetSwitch[]> {
   const its = comptrollerAbi.at(pool);
@@ -148,15 +164,19 @@ async function readAssetSwitches(
   at: PinnedReader,
 ): Promise<SetSwitch[]> {
   const each = await Promise.all(markets.map((market) => readMarketSwitches(pool, venus, market, at)));
-  const set = (each[0] ?? []).filter(({ setting }) =>
-    each.every((its) => its.some((one) => one.setting === setting)),
-  );
+  const set = (each[0] ?? [])
+    .filter(({ setting }) => each.every((its) => its.some((one) => one.setting === setting)))
+    .map((first) => ({
+      ...first,
+      calls: each.flat().flatMap(({ setting, calls = [] }) => (setting === first.setting ? calls : [])),
+    }));
 
   const supply = set.find(({ setting }) => setting === "supply-off");
   const borrowing = set.find(({ setting }) => setting === "borrowing-off");
   if (supply?.isEndedBy === undefined || borrowing === undefined) return set;
 
-  const rest = set.filter((one) => one !== supply && one !== borrowing);
+  const included = ["supply-off", "borrowing-off", ...(venus === null ? [] : ["ltv-zero", "emode-off"])];
+  const rest = set.filter(({ setting }) => !included.includes(setting));
   return [{ asset: supply.asset, setting: "frozen", isEndedBy: supply.isEndedBy }, ...rest];
 }
 
@@ -166,7 +186,7 @@ async function readMarketSwitches(
   market: Market,
   at: PinnedReader,
 ): Promise<SetSwitch[]> {
-  const { address, asset, collateralFactor, threshold = 0n } = market;
+  const { address, asset } = market;
   const rows =
     venus === null ? listCompoundSwitches(pool, address) : listVenusSwitches(pool, address, venus === "core");
   const [flags, debt] = await Promise.all([
@@ -186,10 +206,37 @@ async function readMarketSwitches(
       calls: [`${words} on the comptroller ${pool}`],
       isEndedBy,
     }));
-  if (collateralFactor > 0n) return set;
 
-  const calls = [`${venus === null ? "_" : ""}setCollateralFactor for ${address} on the comptroller ${pool}`];
-  return [...set, { asset, setting: "ltv-zero", mayBeUsual: threshold === 0n, calls }];
+  return [...set, ...(await readZeroFactors(pool, venus, market, at))];
+}
+
+async function readZeroFactors(
+  pool: Hex,
+  venus: Comptroller["venus"],
+  { address, asset, collateralFactor, threshold = 0n }: Market,
+  at: PinnedReader,
+): Promise<SetSwitch[]> {
+  const ofEModes = (venus === "core" ? await readEModeRatios(pool, address, at) : [])
+    .filter((ratios) => ratios.collateralFactor === 0n && ratios.threshold > 0n)
+    .map(
+      (ratios) =>
+        `setCollateralFactor(${ratios.eMode}, ${address}, E_MODE_FACTOR, ${ratios.threshold}) on the comptroller ${pool}`,
+    );
+  if (collateralFactor > 0n)
+    return ofEModes.length === 0 ? [] : [{ asset, setting: "emode-off", calls: ofEModes }];
+
+  const call =
+    venus === null
+      ? `_setCollateralFactor(${address}, FACTOR)`
+      : `setCollateralFactor(${address}, FACTOR, ${threshold})`;
+  return [
+    {
+      asset,
+      setting: "ltv-zero",
+      mayBeUsual: threshold === 0n,
+      calls: [`${call} on the comptroller ${pool}`, ...ofEModes],
+    },
+  ];
 }
 
 interface MarketSwitch {
@@ -213,11 +260,12 @@ function listCompoundSwitches(pool: Hex, market: Hex): MarketSwitch[] {
   }));
 }
 
+/** The guardian stops leaving a market, which is action 8, together with withdrawals. */
 const listVenusSwitches = (pool: Hex, market: Hex, isCore: boolean): MarketSwitch[] =>
   BY_NUMBER.map((setting, action) => ({
     setting,
     view: venusAbi.at(pool).actionPaused(market, action),
-    words: `${isCore ? "_" : ""}setActionsPaused([${market}], [${action}], false)`,
+    words: `${isCore ? "_" : ""}setActionsPaused([${market}], [${action}${setting === "withdraw-off" ? ", 8" : ""}], false)`,
     isEndedBy: ({ target, data }) => target === pool && isUnpausing(data, market, action),
   }));
 

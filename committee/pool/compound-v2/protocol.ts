@@ -20,7 +20,7 @@ import { openCompoundV2 } from "./loans.ts";
 import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
 import { findCompoundV2Terms } from "./probes.ts";
-import { isCollateral, isOwnSwitchSet, stopOf } from "./switches.ts";
+import { describeLifting, isCollateral, isOwnSwitchSet, stopOf } from "./switches.ts";
 import { readCompoundV2Usage } from "./usage.ts";
 import { findVenusFeed } from "./venus.ts";
 
@@ -65,13 +65,14 @@ export const venus: Protocol = {
     title: "Venus pool",
     stops: {
       frozen:
-        "You can repay, and withdraw what the loan does not need. You cannot add or borrow that asset. Liquidations go on.",
+        "You can repay, and withdraw what the loan would not need without that asset. You cannot add or borrow that asset. Liquidations go on.",
       paused:
         "You can repay, but not withdraw. That collateral cannot be liquidated until the pause ends. Interest goes on.",
     },
     orders: {
       "borrow-off": "no new borrowing in any market of the pool, and no minting of VAI",
-      freeze: "no new borrowing in any market of the pool, no minting of VAI, and no new supply of the asset",
+      freeze:
+        "the asset cannot be supplied or borrowed, and backs no new loan or withdrawal; an adapter of 0.8.0 stops all borrowing instead, and no withdrawal",
       pause:
         "no borrowing, withdrawal, liquidation or transfer of shares in any market, and no new supply of the asset; repayments go on",
     },
@@ -87,27 +88,6 @@ export const venus: Protocol = {
   readUsage: readCompoundV2Usage,
   controls: compoundV2Controls,
 };
-
-/** All freezes share the switches of borrowing, so those stay set while another asset is frozen. */
-function describeLifting(pool: Hex, { markets, venus: kind }: Comptroller, asset: Hex): readonly string[] {
-  const own = markets.filter((market) => market.asset === asset).map(({ address }) => address);
-  const condition = "unless another asset is still restricted";
-  if (kind === null) {
-    return [
-      ...own.map((address) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
-      `_setBorrowPaused(MARKET, false) for each market that the first freeze's ActionPaused events name, ${condition}`,
-    ];
-  }
-
-  const setter = kind === "core" ? "_setActionsPaused" : "setActionsPaused";
-  return [
-    `${setter}([${own.join(", ")}], [0], false) on the comptroller ${pool}`,
-    `${setter}(MARKETS, [2], false) with the markets that the first freeze's ActionPausedMarket events name, ${condition}`,
-    ...(kind === "core"
-      ? ["with that call, setMintCap on the VAI controller, if that freeze has a NewVAIMintCap event"]
-      : []),
-  ];
-}
 
 async function list(pool: Hex, isVenus: boolean, at: PinnedReader): Promise<Listings | null> {
   const comptroller = await readComptroller(pool, at);

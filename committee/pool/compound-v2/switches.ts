@@ -81,3 +81,32 @@ export async function stopOf(pool: Hex, asset: Hex, at: PinnedReader): ReturnTyp
 
   return areAllSet([...mint, ...borrow]) ? "frozen" : "none";
 }
+
+/** The asset's supply reopens first, because nodes restore a freeze whose other switches open while that one is set. */
+export function describeLifting(pool: Hex, { markets, venus }: Comptroller, asset: Hex): readonly string[] {
+  const own = markets.filter((market) => market.asset === asset && market.isListed);
+  if (venus === null) {
+    return [
+      ...own.map(({ address }) => `_setMintPaused(${address}, false) on the comptroller ${pool}`),
+      "_setBorrowPaused(MARKET, false) for each market that the first freeze's ActionPaused events name, unless another asset is still restricted",
+    ];
+  }
+
+  const setter = venus === "core" ? "_setActionsPaused" : "setActionsPaused";
+  const addresses = own.map(({ address }) => address).join(", ");
+  const factors = own.flatMap(({ address, threshold = 0n }) => [
+    `setCollateralFactor(${address}, FACTOR, ${threshold}) with the old factor in the freeze's NewCollateralFactor event`,
+    ...(venus === "core"
+      ? [
+          `setCollateralFactor(E_MODE, ${address}, E_MODE_FACTOR, E_MODE_THRESHOLD) for each e-mode that such an event names`,
+        ]
+      : []),
+  ]);
+
+  return [
+    `${setter}([${addresses}], [0], false) on the comptroller ${pool}`,
+    `${setter}([${addresses}], [2], false) if it could be borrowed`,
+    ...factors,
+    `with an adapter of 0.8.0, which leaves the factors alone: reopen action 2 in all markets that the freeze has paused${venus === "core" ? ", and restore VAI's mint cap" : ""}, unless another asset is still restricted`,
+  ];
+}

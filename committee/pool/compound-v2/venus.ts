@@ -57,16 +57,27 @@ export async function readEMode(
   );
 }
 
-/** Whether one of the markets backs loans in an e-mode. */
-export async function hasEModeFactor(pool: Hex, markets: readonly Hex[], at: PinnedReader): Promise<boolean> {
+/** A market's ratios in each e-mode of the core pool. They are 0 where the e-mode does not list it. */
+export async function readEModeRatios(pool: Hex, market: Hex, at: PinnedReader) {
   const its = venusAbi.at(pool);
   const ids = Array.from({ length: Number(await readView(its.lastPoolId(), at)) }, (_, place) => place + 1);
   const answers = await readViews(
-    ids.flatMap((id) => markets.map((market) => its.poolMarkets(id, market))),
+    ids.map((id) => its.poolMarkets(id, market)),
     at,
   );
 
-  return answers.some(({ collateralFactor }) => collateralFactor > 0n);
+  return answers.map(({ collateralFactor, threshold }, place) => ({
+    eMode: place + 1,
+    collateralFactor,
+    threshold,
+  }));
+}
+
+/** Whether one of the markets backs loans in an e-mode. */
+export async function hasEModeFactor(pool: Hex, markets: readonly Hex[], at: PinnedReader): Promise<boolean> {
+  const ratios = await Promise.all(markets.map((market) => readEModeRatios(pool, market, at)));
+
+  return ratios.flat().some(({ collateralFactor }) => collateralFactor > 0n);
 }
 
 /** The Chainlink feed behind the main source of Venus's `ResilientOracle`; null where that source is of another kind. */

@@ -8,8 +8,8 @@ import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readCapped } from "./caps.ts";
 import { morphoControls } from "./controls.ts";
+import { describeLiftings } from "./lifting.ts";
 import { bonusOf, openVault } from "./loans.ts";
-import { findExecutedRaise } from "./raises.ts";
 import { readVaultUsage } from "./usage.ts";
 import { readVault } from "./vault.ts";
 
@@ -65,17 +65,6 @@ async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promis
     ],
     root: found.morpho === NOBODY ? vault : found.morpho,
     notBefore: Date.UTC(2023, 10) / 1_000,
-    findRaise: version === 2 ? (...search) => findExecutedRaise(vault, ...search) : undefined,
-    liftOf: (asset) =>
-      version === 2
-        ? [
-            `submit increaseAbsoluteCap(abi.encode("collateralToken", ${asset}), CAP) on the vault ${vault}, as its curator`,
-            "that same call once the vault's timelock has passed",
-          ]
-        : [
-            `submitCap(MARKET, CAP) on the vault ${vault} for the market of ${asset}`,
-            "acceptCap(MARKET) once the vault's timelock has passed",
-            "setSupplyQueue with all markets that take deposits, since a freeze empties it",
-          ],
+    ...describeLiftings(vault, found),
   };
 }

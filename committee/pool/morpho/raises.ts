@@ -134,9 +134,12 @@ export async function findExecutedRaise(
   after: bigint,
   rpc: Reader,
   at: PinnedReader,
+  isMeant: (call: Hex) => boolean = () => true,
 ): Promise<bigint | null> {
   const { submittedIn } = await readRaises(vault, rpc, at.signal);
-  const later = [...submittedIn].filter(([, block]) => block > after).sort(([, a], [, b]) => Number(a - b));
+  const later = [...submittedIn]
+    .filter(([call, block]) => block > after && isMeant(call))
+    .sort(([, a], [, b]) => Number(a - b));
 
   const times = await readExecutableAt(
     vault,

@@ -17,12 +17,14 @@ contract SimpleLenderAdapter is BasicAdapter {
 
     function _stop(address asset) internal override {
         SimpleLender(lender).setFrozen(asset, true);
+        _setLtv(asset, 0); // or an overpriced collateral would still back withdrawals
     }
 
     function _read(address asset) internal view override returns (Reading memory) {
         SimpleLender.Terms memory terms = SimpleLender(lender).termsOf(asset);
+        bool isStopped = terms.frozen && terms.ltvBps == 0;
         bool hasRole = SimpleLender(lender).isRiskAdmin(address(this));
 
-        return Reading(terms.ltvBps, terms.liquidationThresholdBps, terms.feed != address(0), terms.frozen, hasRole);
+        return Reading(terms.ltvBps, terms.liquidationThresholdBps, terms.feed != address(0), isStopped, hasRole);
     }
 }

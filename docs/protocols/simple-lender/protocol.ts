@@ -10,7 +10,9 @@ import { openLoans } from "./loans.ts";
 export const simpleLender: Protocol = {
   words: {
     title: "SimpleLender pool",
-    stops: { frozen: "You can repay and withdraw. You cannot add collateral or borrow." },
+    stops: {
+      frozen: "You can repay, and withdraw once you owe nothing. You cannot add collateral or borrow.",
+    },
   },
   openLoans,
   calls: FREE_CALLS,
@@ -37,7 +39,10 @@ export const simpleLender: Protocol = {
     return {
       lent,
       assets: [{ asset: lent, feed: null, price: oneDollar }, ...(await Promise.all(collaterals))],
-      liftOf: (asset) => [`setFrozen(${asset}, false) on ${pool}`],
+      liftOf: (asset) => [
+        `setFrozen(${asset}, false) on ${pool}`,
+        `setLimits(${asset}, LTV, CAP) on ${pool}, with the values from before the freeze`,
+      ],
     };
   },
   async stopOf(pool, asset, at) {

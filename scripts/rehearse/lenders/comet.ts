@@ -1,6 +1,9 @@
 // Compound v3, as its users and its governor call it.
+import { concat, dataSlice, id, toBeHex } from "ethers";
+import { lowerHex } from "../../../committee/lib/hex.ts";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { cometAbi, settingsAbi } from "../../../committee/pool/comet/abi.ts";
+import { OF_POOL, flagsAbi, listBits } from "../../../committee/pool/comet/fine-pauses.ts";
 import type { OpenDeployment } from "../../deploy/open.ts";
 import { addressOf } from "../../deploy/plan.ts";
 import type { System } from "../../fork/system.ts";
@@ -52,6 +55,25 @@ export function openComet({ fork, market, pool }: System, { input }: OpenDeploym
     },
   }));
 
+  const finer = flagsAbi.at(target);
+  const finePauses = OF_POOL.map(([name], bit): Setting<boolean> => ({
+    name: `the pause ${name}`,
+    read: async () => listBits(await fork.tryView(finer.extendedPauseFlags())).includes(bit),
+    write: (isPaused) => {
+      const data = concat([dataSlice(id(`pause${name}(bool)`), 0, 4), toBeHex(Number(isPaused), 32)]);
+      return [{ target: lowerHex(target), data: lowerHex(data) }];
+    },
+  }));
+
+  const deactivations: Setting<bigint> = {
+    name: "the deactivated collaterals",
+    read: () => fork.tryView(finer.deactivatedCollaterals()),
+    write: async (before) =>
+      listBits((await fork.view(finer.deactivatedCollaterals())) & ~before).map((index) =>
+        finer.activateCollateral(index),
+      ),
+  };
+
   const terms = market.assets.flatMap(({ symbol, token }) =>
     Object.entries(SETTERS).map(([key, [words, setter]]): Setting<bigint> => ({
       name: `${words} of ${symbol}`,
@@ -72,6 +94,6 @@ export function openComet({ fork, market, pool }: System, { input }: OpenDeploym
     repay: (token, amount, borrower) => comet.supplyTo(borrower, token, amount),
     liquidate: (_token, _amount, borrower) => comet.absorb(fork.accounts.tester.address, [borrower]),
     ownersRights: [],
-    listSettings: () => Promise.resolve([...flags, ...terms]),
+    listSettings: () => Promise.resolve([...flags, ...finePauses, deactivations, ...terms]),
   });
 }

@@ -46,6 +46,12 @@ const ADMIN = new Abi([
   "function setMintCap(uint256 cap)",
   "function vaiController() view returns (address)",
 ]);
+const E_MODE_ADMIN = new Abi([
+  "function setCollateralFactor(uint96 eMode, address market, uint256 factor, uint256 threshold)",
+]);
+
+/** With leaving a market, which a pause stops too. */
+const ACTIONS = { ...ACTION, exit: 8 };
 
 interface Market {
   readonly address: Hex;
@@ -89,7 +95,8 @@ function listOfCompound(fork: Fork, pool: string, markets: readonly Market[]) {
 async function listOfVenus(fork: Fork, pool: string, markets: readonly Market[]) {
   const reader = { ...comptrollerAbi.at(pool), ...venusAbi.at(pool) };
   const admin = ADMIN.at(pool);
-  const isCore = (await fork.tryView(reader.lastPoolId())) !== null;
+  const lastEMode = await fork.tryView(reader.lastPoolId());
+  const isCore = lastEMode !== null;
   const prefix = isCore ? "_" : "";
 
   const toSwitch = (
@@ -99,24 +106,34 @@ async function listOfVenus(fork: Fork, pool: string, markets: readonly Market[])
     toSetting(fork, `the action "${name}" of ${symbol}`, reader.actionPaused(address, action), (isPaused) =>
       admin[`${prefix}setActionsPaused`]([address], [action], isPaused),
     );
-  const readRatios = (address: Hex) =>
-    isCore ? fork.view(reader.poolMarkets(0, address)) : fork.view(thresholdAbi.at(pool).markets(address));
+  const toFactor = ({ address, symbol }: Market, eMode: number): Setting<bigint> => {
+    const readRatios = () =>
+      isCore
+        ? fork.view(reader.poolMarkets(eMode, address))
+        : fork.view(thresholdAbi.at(pool).markets(address));
+
+    return {
+      name: `the collateral factor of ${symbol}${eMode === 0 ? "" : ` in e-mode ${eMode}`}`,
+      read: async () => (await readRatios()).collateralFactor,
+      write: async (factor) => {
+        const { threshold } = await readRatios();
+        return [
+          eMode === 0
+            ? admin.setCollateralFactor(address, factor, threshold)
+            : E_MODE_ADMIN.at(pool).setCollateralFactor(eMode, address, factor, threshold),
+        ];
+      },
+    };
+  };
 
   const listOfMarket = (market: Market): readonly Setting[] => {
     const { address, symbol } = market;
-    const factor: Setting<bigint> = {
-      name: `the collateral factor of ${symbol}`,
-      read: async () => (await readRatios(address)).collateralFactor,
-      write: async (value) => [
-        admin.setCollateralFactor(address, value, (await readRatios(address)).threshold),
-      ],
-    };
 
     return [
-      ...Object.entries(ACTION).flatMap((action) =>
+      ...Object.entries(ACTIONS).flatMap((action) =>
         action[1] === ACTION.borrow ? [] : toSwitch(market, action),
       ),
-      factor,
+      ...Array.from({ length: Number(lastEMode) + 1 }, (_, eMode) => toFactor(market, eMode)),
       toSetting(fork, `the supply cap of ${symbol}`, reader.supplyCaps(address), (cap) =>
         admin[`${prefix}setMarketSupplyCaps`]([address], [cap]),
       ),

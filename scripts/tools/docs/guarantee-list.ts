@@ -368,7 +368,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   W5: ["A node that restarts judges as one that ran.", "`History`, `Trust.recallDepths`"],
   W6: [
-    "A freeze that the DAO lifted is not ordered again for the gap that stood when the DAO decided, and is ordered again when the gap is wider by a rule's threshold. A blind reading changes nothing of that. Rules never spend the last order that people have.",
+    "Only a decision about that asset, made after its gap appeared, accepts a gap; in doubt, nodes freeze once more. They also freeze again when the gap is wider by a rule's threshold. A blind reading changes nothing of that. Rules spend the last order that people have only to restore a freeze.",
     "`isBeyond`, `Freezes`, `findDecision`, `findMarket`",
   ],
   W7: [

@@ -9,6 +9,7 @@ import type { Scope } from "../scopes.ts";
 import { pageTable, withBlock } from "./block.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
+import { PROTOCOLS_BEGIN, renderProtocols } from "./protocols.ts";
 import { renderCommands } from "./reference/commands.ts";
 import { renderContracts } from "./reference/contracts.ts";
 import { callerList } from "./roles.ts";
@@ -118,6 +119,11 @@ async function main({ check }: { readonly check: boolean }): Promise<void> {
     "docs/reference/metrics.md": renderMetrics(),
     "docs/reference/routes.md": renderRoutes(),
     "docs/reference/scopes.md": renderScopes(),
+    "docs/reference/protocols.md": withBlock(
+      "docs/reference/protocols.md",
+      PROTOCOLS_BEGIN,
+      renderProtocols(),
+    ),
     "docs/node-json.md": renderNodeKeys(),
   };
   for (const [page, block] of Object.entries(gasBlocks())) {

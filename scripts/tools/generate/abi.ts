@@ -36,7 +36,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "PauseGuardian",
     "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
   ],
-  ["pauseAdapterAbi", "IPauseAdapter", "supportedRungs"],
+  ["pauseAdapterAbi", "IPauseAdapter", "rungOf supportedRungs"],
   ["lendingPauseAbi", "AaveV3LendingPauseAdapter", "lentIds"],
   ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen estimatesOf marketIds oracle policyOf preview update"],
   [

@@ -388,9 +388,9 @@ describe("CometV3SharedPauseAdapter on the next version of Comet", () => {
   it("G5 passes on what the multisig calls, resuming too, and what the market answers", async () => {
     const { adapter, target, asset, multisig } = await networkHelpers.loadFixture(shared);
     const through = await ethers.getContractAt("CometNextDouble", await adapter.getAddress(), multisig);
-    await adapter.raise(target, asset, RUNG.freeze);
+    await adapter.raise(target, asset, RUNG.pause);
     await through.pause(false, false, false, false, false);
-    expect(await adapter.rungOf(target, asset)).to.equal(RUNG.none);
+    expect(await adapter.rungOf(target, asset)).to.equal(RUNG.freeze);
     await through.deactivateCollateral(0n);
     expect(await through.deactivatedCollaterals()).to.equal(1n);
     await expect(through.deactivateCollateral(0n))

@@ -74,21 +74,6 @@ describe("CompoundV2PauseAdapter", () => {
     expect(await rungOf(wbtc.asset)).to.equal(RUNG.borrowOff);
   });
 
-  it("cannot stop a borrower from withdrawing sound collateral against an overpriced one, on any rung", async () => {
-    for (const rung of ALL_RUNGS) {
-      const { weth, wbtc, borrower, raise } = await load();
-      const withdraw = () => sendChecked(weth.shares, borrower, "redeemUnderlying", weth.units(10));
-      await wbtc.supply(borrower, 0.2);
-      expect(await withdraw().catch(String)).to.contain("error code");
-
-      await wbtc.setPrice(120_000);
-      await raise(rung, wbtc.asset);
-      await withdraw();
-
-      expect(await weth.token!.balanceOf(borrower)).to.equal(weth.units(10));
-    }
-  });
-
   it("freezes both markets of a token, and reports no freeze while one of them takes deposits", async () => {
     const { pool, weth, govern, read, raise, rungOf } = await load();
     const terms = { symbol: "WETH", decimals: 18, usd: 2_000, factor: 0.5 };

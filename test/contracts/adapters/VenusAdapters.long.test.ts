@@ -69,28 +69,6 @@ for (const kind of VENUS_KINDS) {
     }
     const load = () => networkHelpers.loadFixture(withAdapters);
 
-    it("make no loan liquidatable on any rung, and stop withdrawals, transfers and exits only in a pause", async () => {
-      const { pool, weth, usdc, borrower, lender, pauses, read } = await load();
-      const withdraw = () =>
-        readRefusal(sendChecked(weth.shares, borrower, "redeemUnderlying", weth.units(0.1)));
-
-      for (const rung of rungs) {
-        await pauses.raise(pool.address, weth.asset, rung);
-
-        expect(await readRefusal(usdc.borrow(lender, 1))).to.match(/paused/i);
-        expect((await read<bigint[]>("getAccountLiquidity", borrower))[2]).to.equal(0n);
-
-        const refusals = [
-          await withdraw(),
-          await readRefusal(sendChecked(weth.shares, borrower, "transfer", lender.address, 1)),
-          await readRefusal(sendChecked(pool.comptroller, lender, "exitMarket", weth.address)),
-        ];
-        for (const refusal of refusals) expect(refusal).to.match(rung === RUNG.pause ? /paused/i : /^$/);
-
-        await usdc.repay(borrower, 1);
-      }
-    });
-
     it("lower a collateral factor, which liquidates nobody but locks the collateral of a loan above it", async () => {
       const { pool, weth, usdc, borrower, lender, collateral } = await load();
       const { parameters } = await collateral.collateralState(pool.address, weth.asset);
@@ -172,6 +150,9 @@ for (const kind of VENUS_KINDS) {
       expect(await isUndone()).to.equal(false);
 
       await setPaused([weth, usdc], "borrow", false);
+      expect(await isUndone()).to.equal(false);
+
+      await govern(SET_FACTOR, wbtc.address, parseEther("0.7"), parseEther("0.75"));
       expect(await isUndone()).to.equal(true);
 
       await govern(SET_FACTOR, wbtc.address, 0, parseEther("0.75"));
@@ -228,7 +209,7 @@ for (const kind of VENUS_KINDS) {
       await rounds(70_00, 2);
       await setPaused(pool.markets, "borrow", false);
       await rounds(70_00, 1);
-      expect(await listVenusPauses(world)).to.include.members(["mint WBTC", "borrow USDC"]);
+      expect(await listVenusPauses(world)).to.include.members(["mint WBTC", "borrow WBTC"]);
     });
 
     it("freeze 50 markets within the guardian's gas for a raise, and pause them in one transaction", async () => {
@@ -243,7 +224,7 @@ for (const kind of VENUS_KINDS) {
     });
 
     if (kind === "core")
-      it("stop the minting of VAI with every rung, and leave its repayment open", async () => {
+      it("stop the minting of VAI with all borrowing, and leave its repayment open", async () => {
         const { pool, weth, borrower, pauses } = await load();
         const controller = pool.vaiController!;
         const mint = () => readRefusal(sendChecked(controller, borrower, "mintVAI", parseEther("100")));

@@ -1,9 +1,8 @@
-// What users can still do on each rung, as docs/reference/protocols.md lists it. Compound v2 and Venus have their own tests.
+// What users can still do with the restricted asset itself on each rung of Aave, as docs/reference/protocols.md lists it.
 import { expect } from "chai";
 import { id, MaxUint256, parseEther } from "ethers";
 import { network } from "hardhat";
 import { revertDataOf } from "../../../scripts/deploy/record.ts";
-import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
 import { RUNG } from "../../fixtures/deployHooks.ts";
 
@@ -60,31 +59,6 @@ async function anAave() {
   };
 }
 
-async function aComet() {
-  const market = await deployComet(connection);
-  const { address, weth, base, dao, deployer } = market;
-  const adapter = await ethers.deployContract("CometV3PauseAdapter", [address, deployer]);
-  await market.configurator.setPauseGuardian(address, adapter);
-  await market.upgrade();
-  await market.lend(100_000n * USDC);
-
-  const comet = market.comet.connect(dao);
-  await weth.token.mint(dao, parseEther("11"));
-  for (const { token } of [weth, base]) await token.connect(dao).approve(address, MaxUint256);
-  await comet.supply(weth.address, parseEther("10"));
-  await comet.withdraw(base.address, 100n * USDC);
-
-  const actions = {
-    borrow: () => comet.withdraw(base.address, 100n * USDC),
-    withdraw: () => comet.withdraw(weth.address, 1),
-    transfer: () => comet.transferAsset(deployer, weth.address, 1),
-    supply: () => comet.supply(weth.address, 1),
-    repay: () => comet.supply(base.address, USDC),
-  };
-
-  return { actions, raise: (rung: bigint) => adapter.connect(deployer).raise(address, weth.address, rung) };
-}
-
 /** For each rung, what it refuses beyond the rung below it. */
 const PROTOCOLS = [
   {
@@ -97,11 +71,6 @@ const PROTOCOLS = [
       freeze: ["supply it"],
       pause: ["withdraw it", "transfer it", "repay it"],
     },
-  },
-  {
-    name: "a double of Compound v3",
-    build: aComet,
-    ladder: { none: [], freeze: ["borrow", "withdraw", "transfer"], pause: ["supply", "repay"] },
   },
 ] as const;
 

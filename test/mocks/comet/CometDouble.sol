@@ -294,6 +294,8 @@ contract CometDouble is CometConfigurationDouble {
             AssetInfo memory info = getAssetInfo(i);
             uint256 held = collateralBalanceOf[account][info.asset];
             if (held == 0) continue;
+            // As the original, it looks no further once the debt is covered.
+            if (liquidity >= 0) break;
             if (!toLiquidate) _requireActive(i);
             uint256 factor = toLiquidate ? info.liquidateCollateralFactor : info.borrowCollateralFactor;
             liquidity += int256((((held * getPrice(info.priceFeed)) / info.scale) * factor) / FACTOR_SCALE);

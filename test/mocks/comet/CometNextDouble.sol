@@ -16,6 +16,9 @@ contract CometNextDouble is CometDouble, ICometPauses {
     error FlagAlreadySet(uint24 flag, bool paused);
     error PausedApart(Act act, address asset);
 
+    event CollateralActivated(uint24 index);
+    event CollateralDeactivated(uint24 index);
+
     uint24 private constant LENDERS_WITHDRAW = 0;
     uint24 private constant BORROWERS_WITHDRAW = 1;
     uint24 private constant COLLATERAL_SUPPLY = 2;
@@ -87,6 +90,7 @@ contract CometNextDouble is CometDouble, ICometPauses {
         deactivatedCollaterals |= flag;
         collateralsSupplyPauseFlags |= flag;
         collateralsTransferPauseFlags |= flag;
+        emit CollateralDeactivated(index);
     }
 
     /// @notice Lifts all three. Only the governor.
@@ -97,6 +101,7 @@ contract CometNextDouble is CometDouble, ICometPauses {
         deactivatedCollaterals &= ~flag;
         collateralsSupplyPauseFlags &= ~flag;
         collateralsTransferPauseFlags &= ~flag;
+        emit CollateralActivated(index);
     }
 
     function isBorrowersWithdrawPaused() external view returns (bool) {

@@ -38,6 +38,8 @@ export const openVenus =
         blanks: {
           ...opened.blanks,
           FACTOR: [toRatio(factor)],
+          E_MODE: market === weth ? E_MODES : [],
+          E_MODE_THRESHOLD: [toRatio(0.93)],
           E_MODE_FACTOR: [toRatio(0.9)],
           CAP: [MaxUint256],
         },

@@ -186,6 +186,7 @@ describe("deployOnMarket", () => {
 
     await own.lender.setRiskAdmin(deployer!, true);
     await own.lender.setFrozen(own.asset, true);
+    await own.lender.setLimits(own.asset, 0, 1);
     expect(await findDifferences(parametersFile)).to.include(
       "the guardian's raise of PEARL cannot be tested while the market is stopped: check again after it reopens",
     );

@@ -105,8 +105,8 @@ describe("A rehearsal fails", function () {
     const { chain, options } = await aCompoundV2();
 
     const { failures } = await rehearseOn(chain, options, ["tripled-price"], {
-      file: "committee/jobs/tripwires/freezes.ts",
-      right: "!isStanding && (await watcher.survey.isOwnSwitchSet?.(asset, at))",
+      file: "committee/jobs/tripwires/decision.ts",
+      right: "await survey.isOwnSwitchSet?.(asset, at)",
       wrong: "false",
     });
 

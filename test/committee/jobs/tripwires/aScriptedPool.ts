@@ -1,5 +1,5 @@
 // A lending pool, its feeds and pools of Uniswap v3 as functions of the minute, for many seeded runs of a real watcher.
-import { id, toBeHex } from "ethers";
+import { AbiCoder, id, toBeHex } from "ethers";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
@@ -22,6 +22,8 @@ export const [POOL, GUARDIAN] = [named("pool"), named("guardian")];
 export const OWN_FEED = named("own feed");
 const [ADAPTER, MULTICALL] = [named("adapter"), named("multicall")];
 const TIMELOCK = named("timelock");
+const OWNER = named("owner");
+const EXECUTED = id("CallExecuted(bytes32,uint256,address,uint256,bytes)");
 
 /** A block comes every minute. Minute 0 is this block, and the chain is older than any feed's memory. */
 const [ORIGIN, ORIGIN_SECONDS] = [100_000, 1_700_000_000];
@@ -61,7 +63,7 @@ export class ScriptedPool {
   /** Whether the pool prices ether by the asset's own feed, as it does where the asset is wstETH. */
   isStakedEther = false;
   isFrozen: (minute: number) => boolean = () => false;
-  /** The minutes at which the DAO's timelock schedules and executes a call on the asset; null for a lifting that it has no share in. */
+  /** The minutes at which the DAO's timelock schedules and executes a call on the asset; null for a lifting by the owner's own account. */
   lifting: { readonly scheduled: number; readonly executed: number } | null = null;
   /** For how many minutes the endpoint keeps a block's state. */
   memory = Infinity;
@@ -73,6 +75,7 @@ export class ScriptedPool {
     this.#deploy(POOL, {
       "ADDRESSES_PROVIDER()": () => [POOL],
       "getPriceOracle()": () => [POOL],
+      "getPoolConfigurator()": () => [POOL],
       "getReservesList()": () => [32, ASSETS.length, ...ASSETS],
       "getAssetPrice(address)": (minute, asset) => [answerOf(priceOf(asset, minute))],
       "getSourceOfAsset(address)": (_, asset) => {
@@ -83,7 +86,7 @@ export class ScriptedPool {
     this.#deploy(ADAPTER, { "ASSET_TO_USD_AGGREGATOR()": () => [OWN_FEED] });
     this.#deploy(GUARDIAN, {
       "preview(bytes32)": (minute) => [this.isFrozen(minute) ? 3 : 0, 0, 0],
-      "hasRole(bytes32,address)": () => [1],
+      "policyOf(bytes32)": () => Array<number>(32).fill(0),
     });
     this.#deploy(TIMELOCK, {
       "getMinDelay()": () => [60],
@@ -159,10 +162,20 @@ export class ScriptedPool {
       head: () => Promise.resolve(this.head),
       block: (number) => Promise.resolve(this.#blockOf(Number(number) - ORIGIN)),
       call: (_, data, hash) => this.#call(data, numberOf(hash)),
-      send: (method, [asked, tag]) => {
+      send: (method, [asked, tag, override]) => {
         if (method === "eth_getLogs")
-          return Promise.resolve("address" in (asked as object) ? [] : this.#executions());
+          return Promise.resolve(this.#listLogs((asked as { address?: Hex }).address));
+        if (method === "eth_getTransactionReceipt") return Promise.resolve({ logs: [] });
+        if (method === "eth_getBlockByNumber")
+          return Promise.resolve({
+            transactions: this.lifting ? [] : [{ from: OWNER, to: POOL, input: "0x" }],
+          });
+
         const { to, data } = asked as { to?: Hex; data: Hex };
+
+        // The lifting, which only these two may make, gives the state of the next block.
+        const isLifted = override !== undefined && (to === OWNER || to === TIMELOCK);
+        if (isLifted) return this.#call(data, numberOf(tag as Hex) + 1);
         return to === undefined ? Promise.resolve("0x") : this.#call(data, numberOf(tag as Hex));
       },
     };
@@ -178,11 +191,14 @@ export class ScriptedPool {
     return Watcher.open(plan, this.head, { ...this.deps, ...(store && { store }) });
   }
 
-  #executions(): readonly object[] {
-    if (this.lifting === null || this.minute < this.lifting.executed) return [];
+  #listLogs(address: Hex | undefined): readonly object[] {
+    if (this.lifting === null) return [];
+    if (address === TIMELOCK) return [{ address, blockNumber: toBeHex(ORIGIN + this.lifting.scheduled) }];
 
-    const blockNumber = toBeHex(ORIGIN + this.lifting.executed);
-    return [{ address: TIMELOCK, topics: [id("executed"), id("operation")], data: ASSET, blockNumber }];
+    const data = AbiCoder.defaultAbiCoder().encode(["address", "uint256", "bytes"], [POOL, 0, "0x"]);
+    return address === undefined
+      ? [{ address: TIMELOCK, topics: [EXECUTED, id("operation"), toBeHex(0, 32)], data }]
+      : [];
   }
 
   #blockOf(minute: number): Block {
@@ -193,11 +209,13 @@ export class ScriptedPool {
   #call(data: Hex, minute: number): Promise<Hex> {
     if (this.minute - minute > this.memory)
       return Promise.reject(new ChainError("RPC_REFUSED", "missing trie node"));
-    const answerTo = (target: Hex, asked: string) =>
-      this.#views
-        .get(target + asked.slice(0, 8))?.(minute, BigInt(`0x0${asked.slice(8, 72)}`))
-        ?.map(word)
-        .join("") ?? null;
+    const answerTo = (target: Hex, asked: string): string | null =>
+      target === MULTICALL
+        ? aggregate3(asked, answerTo)
+        : (this.#views
+            .get(target + asked.slice(0, 8))?.(minute, BigInt(`0x0${asked.slice(8, 72)}`))
+            ?.map(word)
+            .join("") ?? null);
     return Promise.resolve<Hex>(`0x${aggregate3(data.slice(2), answerTo)}`);
   }
 

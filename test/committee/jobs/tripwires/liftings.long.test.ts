@@ -1,136 +1,143 @@
+// Who lifts a freeze, and what a node can prove about it. test/protocols holds every protocol to the same rule.
 import { expect } from "chai";
 import { ZeroHash } from "ethers";
-import { network } from "hardhat";
-import { lowerHex } from "../../../../committee/lib/hex.ts";
-import type { Hex } from "../../../../committee/lib/hex.ts";
-import { Freezes } from "../../../../committee/jobs/tripwires/freezes.ts";
-import { pin } from "../../../../committee/jobs/tripwires/watcher.ts";
-import { deployVaultV2 } from "../../../fixtures/adapters/deployVaultV2.ts";
-import { VAULT_TIMELOCK } from "../../../fixtures/adapters/deployMetaMorpho.ts";
-import { deployHooksOn, freezeOnly } from "../../../fixtures/adapters/hooks.ts";
-import { pushPrice } from "../../pool/aMarketOf.ts";
-import { aStore } from "./aScriptedPool.ts";
-import { aWatchedPool, aWatcher, NEVER } from "./aWatchedPool.ts";
-import type { WatchedPool } from "./aWatchedPool.ts";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { deployExistingDao } from "../../../fixtures/anExistingDao.ts";
+import type { DaoKind } from "../../../fixtures/anExistingDao.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { RUNG } from "../../../fixtures/deployHooks.ts";
+import { addTimelock, startNode } from "../../../protocols/incidents.ts";
+import type { Execute } from "../../../protocols/incidents.ts";
+import { encodeLines, readAlertsLifting } from "../../../protocols/owner.ts";
+import { openRow } from "../../../protocols/suite.ts";
 
-const DELAY = 3_600;
+const GOVERNORS: readonly DaoKind[] = [
+  { version: "5", clock: "seconds" },
+  { version: "compound", clock: "blocks" },
+  { version: "venus", clock: "blocks" },
+];
 
-type Watching = Awaited<ReturnType<typeof aWatcher>>;
+/** A market of Compound v3 that is frozen, because its first collateral trades at 30 % of the pool's price. */
+async function aFreeze(tamper?: Tamper) {
+  const guarded = await openRow("comet");
+  const node = await startNode(guarded, tamper);
+  const [call] = await encodeLines(guarded, 0, await readAlertsLifting(guarded, 0));
+  await node.setMarket(0, 0.3);
+  expect(await guarded.readRung()).to.equal(RUNG.freeze);
 
-/** A node's memory of a market that is frozen now for the rule that trips. */
-async function followFreeze({ watcher, deps, trips }: Watching, guardian: Hex, marketId: string) {
-  const freezes = new Freezes(watcher.plan.pool, deps.rpc, aStore());
-  freezes.begin(watcher.findings()[0]!, { marketId: lowerHex(marketId), block: await deps.rpc.head(NEVER) });
+  async function isFrozenAfter(lift: Execute): Promise<boolean> {
+    await lift();
+    expect(await guarded.readRung()).to.equal(RUNG.none);
 
-  return {
-    look: async (): Promise<void> => {
-      await trips();
-      const head = await deps.rpc.head(NEVER);
-      await freezes.follow(watcher, guardian, head, pin(head, deps));
-    },
-    needsOrder: (): boolean => watcher.findings().some((finding) => freezes.answerTo(finding) === null),
-  };
+    await node.react();
+    return (await guarded.readRung()) === RUNG.freeze || node.refused.size > 0;
+  }
+
+  return { ...guarded, guarded, node, call: call!, isFrozenAfter };
 }
 
-describe("W6 A freeze on the real Aave that a real timelock lifts", () => {
-  let world: WatchedPool;
-  before(async () => {
-    world = await aWatchedPool();
-  });
-  afterEach(() => world.reset());
+describe("A lifted freeze", () => {
+  for (const kind of ["OpenZeppelin", "Compound"] as const)
+    for (const isWiderAfter of [false, true])
+      it(`W6 ${isWiderAfter ? "comes back if the gap widened after" : "stays lifted if the gap widened before"} ${kind}'s timelock queued the call`, async () => {
+        const { guarded, node, isFrozenAfter } = await aFreeze();
+        const vote = await addTimelock(guarded, kind);
 
-  /** LINK is frozen at 30 % of the pool's price, and falls to 10 % at the named moment. Resolves with whether it is frozen again. */
-  async function play(fall: "before the decision" | "in the timelock", isTheDaos: boolean): Promise<boolean> {
-    const { connection, aave, dao, guardian, link, deep } = world;
-    const timelock = await connection.ethers.deployContract("TimelockController", [DELAY, [dao], [dao], dao]);
-    await aave.acl.connect(dao).addRiskAdmin(timelock);
-    if (isTheDaos) await guardian.connect(dao).grantRole(ZeroHash, timelock);
+        if (!isWiderAfter) await node.setMarket(0, 0.1);
+        const lift = await vote(0);
+        await node.setMarket(0, 0.1);
 
-    const watching = await aWatcher(world, {
-      tripwires: { assets: { [link]: { exchanges: [deep.address] } } },
-    });
-    await deep.quote(1.2);
-    await watching.tripsWithin(1);
-    await aave.configurator.connect(dao).setReserveFreeze(link, true);
-    const { look, needsOrder } = await followFreeze(
-      watching,
-      lowerHex(await guardian.getAddress()),
-      world.idOf("LINK"),
-    );
+        expect(await isFrozenAfter(lift)).to.equal(isWiderAfter);
+      });
 
-    const pass = async (...steps: number[]) => {
-      for (const seconds of steps) {
-        await connection.networkHelpers.time.increase(seconds);
-        await look();
-      }
+  for (const kind of GOVERNORS)
+    for (const isGapNew of [false, true])
+      it(`W6 ${isGapNew ? "comes back if the gap appeared between vote and queueing" : "stays lifted if the voters saw the gap"}, on the governor ${kind.version}`, async () => {
+        const { connection, pool, node, call, isFrozenAfter } = await aFreeze();
+        const dao = await deployExistingDao(connection, kind);
+        await pool.handOver!(await dao.timelock.getAddress());
+        await node.setMarket(0, isGapNew ? 1 : 0.3);
+
+        const proposal = await dao.propose([{ target: call.to, data: call.data }]);
+        await dao.untilVote(proposal);
+        await dao.vote(proposal, dao.whale);
+        await dao.untilDecided(proposal);
+        await node.setMarket(0, 0.3);
+        await dao.queue(proposal);
+        await dao.untilReady(proposal);
+
+        expect(await isFrozenAfter(() => dao.execute(proposal))).to.equal(isGapNew);
+      });
+
+  it("W6 stays lifted if the owner sent the call itself, although the node sees that 30 blocks late", async () => {
+    const { connection, pool, call, isFrozenAfter } = await aFreeze();
+    const lift = async (): Promise<void> => {
+      await pool.owner.sendTransaction(call);
+      for (let block = 0; block < 30; block++) await connection.networkHelpers.mine();
     };
-    const data = aave.configurator.interface.encodeFunctionData("setReserveFreeze", [link, false]);
-    const call = [aave.configurator, 0, data, ZeroHash, ZeroHash] as const;
 
-    if (fall === "before the decision") await deep.quote(0.4);
-    await pass(12, 12, 600);
-    await timelock.connect(dao).schedule(...call, DELAY);
-    await pass(12);
-    await deep.quote(0.4);
-    await pass(12, 12, DELAY);
-    await timelock.connect(dao).execute(...call);
-    await pass(12, 12);
-
-    return needsOrder();
-  }
-
-  it("stays lifted for a gap that widened before the DAO decided", async () => {
-    expect(await play("before the decision", true)).to.equal(false);
+    expect(await isFrozenAfter(lift)).to.equal(false);
   });
 
-  it("is ordered again for a gap that widened while the lifting waited", async () => {
-    expect(await play("in the timelock", true)).to.equal(true);
+  it("W6 comes back once if a contract of an unknown kind lifts it, whatever a stranger's timelock says", async () => {
+    const { connection, pool, call, isFrozenAfter } = await aFreeze();
+    const { ethers } = connection;
+    const stranger = await ethers.provider.getSigner();
+    const executor = await ethers.deployContract("Multicall3");
+    const timelock = await ethers.deployContract("TimelockController", [0, [stranger], [stranger], stranger]);
+    await pool.handOver!(await executor.getAddress());
+
+    const release = await executor.aggregate3.populateTransaction([
+      { target: call.to, allowFailure: false, callData: call.data },
+    ]);
+    const harmless = pool.governed[0]!.interface.encodeFunctionData("governor");
+    const batch: Parameters<typeof timelock.executeBatch> = [
+      [release.to, call.to],
+      [0, 0],
+      [release.data, harmless],
+      ZeroHash,
+      ZeroHash,
+    ];
+    await timelock.getFunction("scheduleBatch" as string)(...batch, 0);
+
+    expect(await isFrozenAfter(() => timelock.executeBatch(...batch))).to.equal(true);
+    expect(await isFrozenAfter(() => stranger.sendTransaction(release))).to.equal(false);
   });
 
-  it("takes no time of decision from a timelock that is not the guardian's admin", async () => {
-    expect(await play("before the decision", false)).to.equal(true);
-  });
-});
+  it("W6 comes back once if the endpoint refuses the logs", async () => {
+    const { pool, call, isFrozenAfter } = await aFreeze((method) => {
+      if (method === "eth_getLogs") throw new ChainError("RPC_REFUSED", "This plan has no logs.");
+    });
+    const lift = () => pool.owner.sendTransaction(call);
 
-describe("W6 A freeze on a Morpho Vault V2 that a stranger ends by executing a raise", () => {
-  async function play(submitted: "before the freeze" | "after it"): Promise<boolean> {
-    const connection = await network.create();
-    const { ethers, networkHelpers } = connection;
-    const { vault, address, dao, steth, lend, raiseOf } = await deployVaultV2(connection);
-    const subject = { target: address, asset: steth.params.collateralToken, admin: dao.address };
-    const { steward, guardian, id, rounds } = await deployHooksOn(connection, subject);
-    const adapter = await ethers.deployContract("MorphoVaultV2Adapter", [vault, steward, guardian]);
-    await vault.setIsSentinel(adapter, true);
-    await guardian.connect(dao).setPolicy(id, freezeOnly(subject, await adapter.getAddress()));
-    await lend(steth, 10n ** 11n);
-
-    const raise = raiseOf(steth, 2n * 10n ** 12n);
-    if (submitted === "before the freeze") await vault.submit(raise);
-    await rounds(70_00, 2);
-
-    const feed = await (await ethers.deployContract("ScriptedAggregator")).getAddress();
-    const multicall = await (await ethers.deployContract("Multicall3")).getAddress();
-    await pushPrice(connection, feed, 21);
-    const tripwires = { assets: { [subject.asset]: { feeds: [feed] } } };
-    const watching = await aWatcher({ connection, pool: address, multicall }, { tripwires });
-    await watching.tripsWithin(2);
-    const { look, needsOrder } = await followFreeze(watching, lowerHex(await guardian.getAddress()), id);
-
-    if (submitted === "after it") await vault.submit(raise);
-    await networkHelpers.time.increase(VAULT_TIMELOCK);
-    await pushPrice(connection, feed, 21);
-    await (await ethers.getSigners())[5]!.sendTransaction({ to: address, data: raise });
-    await look();
-
-    expect(watching.watcher.findings()).to.have.length.above(0);
-    return needsOrder();
-  }
-
-  it("is ordered again if the raise is older than the freeze", async () => {
-    expect(await play("before the freeze")).to.equal(true);
+    expect([await isFrozenAfter(lift), await isFrozenAfter(lift)]).to.deep.equal([true, false]);
   });
 
-  it("stays lifted if the curator submitted the raise during the freeze", async () => {
-    expect(await play("after it")).to.equal(false);
+  for (const awaySeconds of [60, 3_600])
+    it(`W6 ${awaySeconds > 60 ? "comes back" : "stays lifted"} if the node was down for ${awaySeconds} seconds around the decision`, async () => {
+      const { connection, guarded, node, isFrozenAfter } = await aFreeze();
+      const lift = await (await addTimelock(guarded, "OpenZeppelin"))(0);
+
+      await connection.networkHelpers.time.increase(awaySeconds);
+      await node.restart();
+      await node.react();
+
+      expect(await isFrozenAfter(lift)).to.equal(awaySeconds > 60);
+    });
+
+  it("W6 comes back for an unbacked mint after the decision, although that rule has long stopped tripping", async () => {
+    const { connection, guarded, pool, node, isFrozenAfter } = await aFreeze();
+    const vote = await addTimelock(guarded, "Compound");
+    const token = await connection.ethers.getContractAt("DemoToken", pool.collaterals[0].asset);
+    await token.mint(pool.owner, 10n ** 8n);
+
+    await node.setMarket(0, 1);
+    const lift = await vote(0);
+    await token.mint(pool.owner, 10n ** 14n);
+    await node.react();
+    await node.look(2 * 86_400);
+
+    expect(await isFrozenAfter(lift)).to.equal(true);
+    expect(await isFrozenAfter(await vote(0))).to.equal(false);
   });
 });

@@ -57,15 +57,15 @@ export const RELEASED_FAULTS = {
   ),
   "a lifted freeze is ordered again": fault(
     "lifting",
-    "freezes.ts",
-    "isNew || note.accepted.at === 0",
+    "freeze-note.ts",
+    "isNew || accepted.at === 0",
     "true",
   ),
   "a lifted freeze is never ordered again": fault(
     "lifting",
-    "freezes.ts",
-    "isNew || note.accepted.at === 0",
-    "note.accepted.at === 0",
+    "freeze-note.ts",
+    "isNew || accepted.at === 0",
+    "accepted.at === 0",
   ),
   "an asset without a source passes for watched": fault(
     "blindness",

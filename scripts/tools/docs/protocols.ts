@@ -1,0 +1,50 @@
+// The manual's table of protocols. The suite in test/protocols holds each protocol to the file that the table is made from.
+import { readFileSync } from "node:fs";
+import { pageTable } from "./block.ts";
+
+export const PROTOCOLS_BEGIN = "<!-- generated from test/protocols/promises.json: npm run docs -->";
+
+interface Leak {
+  readonly how: string;
+  readonly usd: number;
+}
+
+export interface Promises {
+  readonly title: string;
+  /** What a freeze does. */
+  readonly freeze: string;
+  /** What a borrower can still take, because the protocol has no switch against it. */
+  readonly leak: (Leak & { readonly isStoppedByPause: boolean }) | null;
+  readonly lendersLeak?: Leak;
+  /** By rung, what honest users can no longer do. */
+  readonly refused: Readonly<Record<string, readonly string[]>>;
+}
+
+const ACTIONS: Readonly<Record<string, string>> = {
+  borrow: "new loans against other assets",
+  withdraw: "withdrawals of other collateral",
+  redeem: "lenders' withdrawals",
+  repay: "repayments",
+  liquidate: "liquidations",
+};
+
+export function renderProtocols(): string {
+  const promises = JSON.parse(readFileSync("test/protocols/promises.json", "utf8")) as Record<
+    string,
+    Promises
+  >;
+
+  const rows = Object.values(promises).map(({ title, freeze, leak, lendersLeak, refused }) => {
+    const leaks = [leak ?? [], lendersLeak ?? []]
+      .flat()
+      .map(({ how, usd }) => `**USD ${usd.toLocaleString("en-US")}.** ${how}`);
+    const stopped = refused["freeze"]?.map((action) => ACTIONS[action] ?? action) ?? [];
+
+    return [title, freeze, stopped.join(", ") || "nothing", leaks.join(" ") || "nothing"];
+  });
+
+  return pageTable(
+    ["protocol", "a freeze", "what it stops for other users", "what can still be taken"],
+    rows,
+  );
+}

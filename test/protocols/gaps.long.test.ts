@@ -1,0 +1,53 @@
+import { expect } from "chai";
+import { RUNG } from "../fixtures/deployHooks.ts";
+import { addTimelock, startNode } from "./incidents.ts";
+import { succeeds } from "./row.ts";
+import { describeRows } from "./suite.ts";
+
+describeRows("Only a decision about that asset, made after its gap appeared, accepts a gap", (open, name) => {
+  it("W6 lends nothing against an asset that fell while another's lifting waited, until its own is decided", async () => {
+    const guarded = await open();
+    const [, second] = guarded.pool.collaterals;
+    const holder = await guarded.connection.ethers.provider.getSigner(10);
+    await second.supply(holder, 80_000);
+    const vote = await addTimelock(guarded, "Compound");
+    const node = await startNode(guarded);
+
+    await node.setMarket(0, 0.3);
+    await node.setMarket(0, 1);
+    const liftFirst = await vote(0);
+    await node.setMarket(1, 0.3);
+    await liftFirst();
+    await node.react();
+
+    expect(await succeeds(second.borrow(holder, 55_000)), "collateral worth 24,000 borrows 55,000").to.equal(
+      false,
+    );
+    expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
+
+    await (
+      await vote(1)
+    )();
+    await node.react();
+
+    expect([await guarded.readRung(1), ...node.refused]).to.deep.equal([RUNG.none]);
+  });
+
+  it("W6 freezes again where the lifting is older than the gap, even with the budget's last order", async () => {
+    const guarded = await open();
+    const vote = await addTimelock(guarded, "OpenZeppelin");
+    const node = await startNode(guarded);
+
+    await guarded.order(RUNG.freeze);
+
+    // There the submission ends the freeze, so the gap is a new incident, for which the last order is kept.
+    if (name === "metaMorpho") await node.look(8 * 86_400);
+
+    const lift = await vote(0);
+    await node.setMarket(0, 0.3);
+    await succeeds(lift());
+    await node.react();
+
+    expect(await guarded.readRung()).to.equal(RUNG.freeze);
+  });
+});

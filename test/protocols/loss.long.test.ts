@@ -1,0 +1,117 @@
+import { expect } from "chai";
+import { RUNG } from "../fixtures/deployHooks.ts";
+import { succeeds } from "./row.ts";
+import type { Account, UserCall } from "./row.ts";
+import { PROMISES, describeRows } from "./suite.ts";
+import type { GuardedPool } from "./suite.ts";
+
+/** What a holder has in the pool before the price triples. */
+interface Holder {
+  readonly mispricedUsd: number;
+  readonly soundUsd: number;
+  readonly debtUsd: number;
+}
+
+const HOLDERS: readonly Holder[] = [
+  { mispricedUsd: 100_000, soundUsd: 0, debtUsd: 0 },
+  { mispricedUsd: 100_000, soundUsd: 0, debtUsd: 60_000 },
+  { mispricedUsd: 40_000, soundUsd: 60_000, debtUsd: 60_000 },
+];
+
+/** Compound v3 lends no less. */
+const LEAST_USD = 100;
+
+/** Takes all that one call gives, in halving amounts. */
+async function exhaust(call: UserCall, account: Account): Promise<number> {
+  if (!(await succeeds(call(account, LEAST_USD)))) return 0;
+
+  let takenUsd = LEAST_USD;
+  for (let usd = LEAST_USD * 2 ** 11; usd >= LEAST_USD; usd /= 2)
+    if (await succeeds(call(account, usd))) takenUsd += usd;
+
+  return takenUsd;
+}
+
+/** The most that a holder takes beyond what it owns, whichever of the pool's calls it begins with. */
+async function measureLoss(
+  { connection, pool, order }: GuardedPool,
+  holder: Holder,
+  isInEMode: boolean,
+  rung: bigint,
+): Promise<number> {
+  const [mispriced, sound] = pool.collaterals;
+  const account = await connection.ethers.provider.getSigner(10);
+
+  await mispriced.supply(account, holder.mispricedUsd);
+  if (holder.soundUsd > 0) await sound.supply(account, holder.soundUsd);
+  if (isInEMode) await pool.enterEMode?.(account);
+  if (holder.debtUsd > 0) await mispriced.borrow(account, holder.debtUsd);
+
+  await mispriced.setPrice(3 * mispriced.usd);
+  if (rung !== RUNG.none) await order(rung);
+
+  const calls = [
+    mispriced.borrow,
+    sound.withdraw,
+    ...sound.otherExits,
+    mispriced.withdraw,
+    ...mispriced.otherExits,
+  ];
+  const ownedUsd = holder.mispricedUsd + holder.soundUsd - holder.debtUsd;
+  const frozen = await connection.networkHelpers.takeSnapshot();
+  let lossUsd = 0;
+
+  // Without a freeze, one order of calls is enough to show a loss.
+  for (const first of rung === RUNG.none ? calls.slice(0, 1) : calls) {
+    let takenUsd = await exhaust(first, account);
+    if (takenUsd > 0) for (const call of calls) takenUsd += await exhaust(call, account);
+
+    lossUsd = Math.max(lossUsd, takenUsd - ownedUsd);
+    await frozen.restore();
+  }
+  return lossUsd;
+}
+
+describeRows("A freeze stops the loss", (open, name) => {
+  const { leak, lendersLeak } = PROMISES[name];
+
+  async function measureWorstLoss(rung: bigint): Promise<number> {
+    const { pool } = await open();
+    const losses: number[] = [];
+
+    for (const holder of HOLDERS.filter(({ soundUsd }) => soundUsd === 0 || pool.hasSharedLoans))
+      for (const isInEMode of pool.enterEMode ? [false, true] : [false]) {
+        const lossUsd = await measureLoss(await open(), holder, isInEMode, rung);
+
+        // No exception covers a new loan.
+        if (holder.debtUsd === 0) expect(lossUsd, "by a holder without a loan").to.equal(0);
+        losses.push(lossUsd);
+      }
+
+    return Math.max(...losses);
+  }
+
+  it("loses over USD 100,000 to a tripled price without a freeze", async () => {
+    expect(await measureLoss(await open(), HOLDERS[0]!, false, RUNG.none)).to.be.above(100_000);
+  });
+
+  it(`loses USD ${leak?.usd ?? 0} during a freeze`, async () => {
+    expect(await measureWorstLoss(RUNG.freeze)).to.equal(leak?.usd ?? 0);
+  });
+
+  if (leak?.isStoppedByPause)
+    it("loses nothing during a pause", async () => {
+      expect(await measureWorstLoss(RUNG.pause)).to.equal(0);
+    });
+
+  if (lendersLeak !== undefined)
+    it(`loses USD ${lendersLeak.usd} to a lender during a freeze`, async () => {
+      const { connection, pool, order } = await open();
+      const attack = await pool.prepareLendersAttack!(await connection.ethers.provider.getSigner(10));
+
+      await pool.collaterals[0].setPrice(3 * pool.collaterals[0].usd);
+      await order(RUNG.freeze);
+
+      expect(Math.round(await attack())).to.be.closeTo(lendersLeak.usd, LEAST_USD);
+    });
+});
