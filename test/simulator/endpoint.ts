@@ -7,7 +7,8 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import type { Chain } from "./chain.ts";
 import { execute, isTransaction, revertData } from "./contracts.ts";
 import type { Call } from "./contracts.ts";
-import { CHAIN_ID } from "./state.ts";
+import { aggregate3 } from "./multicall.ts";
+import { AT, CHAIN_ID, DEPLOYER } from "./state.ts";
 import type { Block } from "./state.ts";
 import { read } from "./views.ts";
 import type { World } from "./world.ts";
@@ -24,7 +25,7 @@ function blockAt(chain: Chain, tag: Tag): Block | undefined {
   return tag.startsWith("0x") ? chain.blocks[Number(tag)] : chain.head;
 }
 
-function call(chain: Chain, asked: Call, tag: Tag): Hex {
+function call(chain: Chain, asked: Call, tag: Tag, isSimulation = false): Hex {
   if (isTransaction(asked.data)) {
     const result = execute(asked, chain.pending);
     if (typeof result === "string") throw revert(revertData(result));
@@ -32,9 +33,22 @@ function call(chain: Chain, asked: Call, tag: Tag): Hex {
   }
   const block = blockAt(chain, tag);
   if (block === undefined) throw refusal("header not found");
+  if (isSimulation) return simulate(block, asked);
+
   const answer = read(block, asked.to, asked.data);
   if (answer === null) throw revert("0x");
   return answer;
+}
+
+/** A node tries the DAO's lifting from an account, and then reads. */
+function simulate(block: Block, { to, data }: Call): Hex {
+  const { state } = block;
+  const after =
+    to === DEPLOYER
+      ? { ...block, hash: keccakOf(block.hash), state: { ...state, ladder: { ...state.ladder, rung: 0 } } }
+      : block;
+
+  return `0x${aggregate3(data.slice(2), (target, asked) => read(after, target, `0x${asked}`)?.slice(2) ?? null)}`;
 }
 
 function sendRaw(chain: Chain, member: number, raw: Hex): Hex {
@@ -46,17 +60,26 @@ function sendRaw(chain: Chain, member: number, raw: Hex): Hex {
   return hash;
 }
 
-const toJson = ({ number, hash, parent, time }: Block) => ({
+const toJson = ({ number, hash, parent, time, state }: Block) => ({
   number: quantity(number),
   hash,
   parentHash: parent?.hash ?? hash,
   timestamp: quantity(time),
   baseFeePerGas: GWEI,
   gasLimit: quantity(60_000_000),
+  transactions:
+    state.ladder.rung < (parent?.state.ladder.rung ?? 0)
+      ? [{ from: DEPLOYER, to: AT.pool, input: "0x" }]
+      : [],
 });
 
 /** Undefined for a method that is not simulated. */
-function answer(chain: Chain, member: number, method: string, [first, second]: readonly unknown[]): unknown {
+function answer(
+  chain: Chain,
+  member: number,
+  method: string,
+  [first, second, override]: readonly unknown[],
+): unknown {
   switch (method) {
     case "eth_chainId":
       return quantity(CHAIN_ID);
@@ -65,7 +88,7 @@ function answer(chain: Chain, member: number, method: string, [first, second]: r
       return block === undefined ? null : toJson(block);
     }
     case "eth_call":
-      return call(chain, first as Call, second as Tag);
+      return call(chain, first as Call, second as Tag, override !== undefined);
     case "eth_estimateGas":
       call(chain, first as Call, "pending");
       return quantity(200_000);

@@ -49,12 +49,12 @@ export const FAULTS = {
     by: "true",
   },
   /** A lifted freeze is ordered again for the same gap. */
-  "freezes-again": { file: "jobs/tripwires/freezes.ts", text: "isNew || note.accepted.at === 0", by: "true" },
+  "freezes-again": { file: "jobs/tripwires/freeze-note.ts", text: "isNew || accepted.at === 0", by: "true" },
   /** It is never ordered again. */
   "stays-lifted": {
-    file: "jobs/tripwires/freezes.ts",
-    text: "isNew || note.accepted.at === 0",
-    by: "note.accepted.at === 0",
+    file: "jobs/tripwires/freeze-note.ts",
+    text: "isNew || accepted.at === 0",
+    by: "accepted.at === 0",
   },
   /** An asset without a source passes for watched. */
   "hides-blindness": {

@@ -103,6 +103,7 @@ const GUARDIAN: Record<string, View> = {
 
 const POOL: Record<string, View> = {
   "ADDRESSES_PROVIDER()": () => [AT.pool],
+  "getPoolConfigurator()": () => [AT.pool],
   "getPriceOracle()": () => [AT.pool],
   "getReservesList()": () => [32, 1, AT.asset],
   "getAssetPrice(address)": (block) => [

@@ -391,7 +391,6 @@ describe("CometV3SharedPauseAdapter on the next version of Comet", () => {
     await adapter.raise(target, asset, RUNG.pause);
     await through.pause(false, false, false, false, false);
     expect(await adapter.rungOf(target, asset)).to.equal(RUNG.freeze);
-    await through.deactivateCollateral(0n);
     expect(await through.deactivatedCollaterals()).to.equal(1n);
     await expect(through.deactivateCollateral(0n))
       .to.be.revertedWithCustomError(through, "CollateralIsDeactivated")
