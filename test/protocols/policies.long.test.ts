@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { encodeBytes32String } from "ethers";
 import { askChain, findFineSteps, roundByAdapter } from "../../scripts/deploy/fine-steps.ts";
 import { CALM, STORM } from "../fixtures/committee/hookRounds.ts";
+import { RUNG } from "../fixtures/deployHooks.ts";
 import { isVault, listAdjustable, steer, trail } from "./steering.ts";
 import { describeRows } from "./suite.ts";
 import type { GuardedPool, RowName } from "./suite.ts";
@@ -72,6 +73,18 @@ describeRows("Every accepted policy can act", (open, name) => {
       ).to.deep.equal(isVault(name) ? Array(4).fill(true) : []);
     }
   });
+
+  if (name === "cometNext")
+    for (const place of [0, 1])
+      it(place === 0 ? "holds a frozen asset" : "goes on beside a frozen asset, which stays so", async () => {
+        const guarded = await open();
+        const steered = await steer(guarded, "ltvBps", 4_00, 4_00);
+        await guarded.order(RUNG.freeze, place);
+
+        expect(await passHours(steered, STORM, 1)).to.deep.equal([]);
+        expect(await steered.read()).to.equal(place === 0 ? steered.anchor : steered.lowest);
+        expect(await guarded.readRung(place)).to.equal(RUNG.freeze);
+      });
 
   for (const step of isVault(name) ? ["tightenStep"] : ["tightenStep", "loosenStep"])
     it(`moves by a ${step} of one basis point, or else it is both refused and reported`, async () => {
