@@ -30,7 +30,7 @@ import {MarketId} from "../types/MarketId.sol";
 ///   this adapter was deployed.
 /// - Markets share a factory, whose version the DAO can change without upgrading them. A write never installs that code:
 ///   the market is held where `isVersionChanged` sees the change, and otherwise the write reverts with `OtherCode`. Both
-///   end when the DAO upgrades the market.
+///   end when the DAO upgrades the market to the new code.
 /// - Held too: any pause of the market or of the collateral, and a borrow factor of 0, which are the guardian's or the DAO's.
 /// - An upgrade costs some 5M gas, so that a transaction has room for two. `tighten` and `executeLoosening` here call the
 ///   steward's for several collaterals, and upgrade once for all.
@@ -56,7 +56,8 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
     /// @notice Returns the steward, which alone may call `write`.
     address public immutable steward;
 
-    /// @dev The factory's version and the market's implementation at this adapter's last upgrade, or at its deployment.
+    /// @dev The factory's version and the market's implementation when this adapter was deployed. Never written again,
+    /// but not immutable: the adapter's code must not depend on the day of its deployment.
     bytes32 private _version;
     address private _implementation;
 
@@ -173,10 +174,12 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
             (!_isStaging && comet.isStaged(next));
     }
 
-    /// @notice Whether the factory has another version than at this adapter's last upgrade or its deployment, while nobody
-    /// has upgraded the market since.
+    /// @notice Whether the factory has another version than when this adapter was deployed, while the market still runs
+    /// the code that it ran then. That gives the DAO notice before any cut is due.
     function isVersionChanged() public view returns (bool) {
-        return CometBuilds.readVersion(factory) != _version && _readImplementation() == _implementation;
+        if (CometBuilds.readVersion(factory) == _version) return false;
+
+        return CometBuilds.isSameCode(_readImplementation().code, _implementation.code);
     }
 
     function _rebuild() private {
@@ -187,10 +190,6 @@ contract CometV3CollateralAdapter is ICollateralAdapter {
         // Check:
         address built = _readImplementation();
         if (!CometBuilds.isSameCode(built.code, running.code)) revert OtherCode(built, running);
-
-        // Effect:
-        _version = CometBuilds.readVersion(factory);
-        _implementation = built;
     }
 
     function _readImplementation() private view returns (address) {

@@ -147,7 +147,6 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
     expect(replaced).to.include.members([...STEWARD, "CometV3CollateralAdapter"]);
 
     await comet.connect(dao).pause(false, false, false, false, false);
-    await factory.setVersion(await ethers.deployContract("CometNextFactoryDouble"));
 
     const steward = await aReplacing(connection, example).actAs("CollateralSteward");
     const adapter = await ethers.getContractAt(
@@ -160,9 +159,11 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
     ).parameters;
     const cut = { ltvBps: 79_00, liquidationThresholdBps, supplyCap, borrowCap };
 
+    await adapter.write.staticCall(address, weth.address, cut, 0);
+    await factory.setVersion(await ethers.deployContract("CometNextFactoryDouble"));
     await expect(adapter.write(address, weth.address, cut, 0)).to.be.revertedWithCustomError(
       adapter,
-      "OtherCode",
+      "MarketHeld",
     );
   });
 

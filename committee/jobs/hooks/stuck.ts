@@ -74,7 +74,7 @@ function readTrack(parameter: Parameter, { outlooks, state, baselines }: Steward
   if (!outlook || !rule || budgetLeft === undefined)
     throw new RangeError(`The steward has no ${parameter.name}.`);
 
-  const calm = baselines?.[index].calm ?? rule.anchor;
+  const calm = baselines?.at(index)?.calm ?? rule.anchor;
   const band = Number(parameter === LTV ? state.band : state.slowBand);
   const asked = (band === 0 ? null : policy.bands[band - 1]?.targets[index]) ?? rule.anchor;
   const target = asked < rule.anchor && asked < calm ? asked : calm;

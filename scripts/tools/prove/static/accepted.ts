@@ -10,6 +10,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   "shadowing-local": {
     everywhere: "Names of parameters and returned values in an interface: nothing is computed there.",
   },
+  "immutable-states": {
+    "CometV3CollateralAdapter._version, CometV3CollateralAdapter._implementation":
+      "`check` runs the constructor again and compares the code, so that must not hold what the DAO may change.",
+  },
   assembly: {
     "Compiled._create": "Solidity cannot deploy code that was read from a file. It runs only in tests.",
     "CometBuilds._skipEqualWords": "Compares 24 KB of code word by word, and only reads.",
@@ -191,8 +195,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
   "reentrancy-benign": {
-    "CometV3CollateralAdapter._rebuild":
-      "Notes what the upgrade has installed. Compound's proxy admin and factory are trusted.",
     "SuccessorCaps.takeOver, SuccessorDeleverager.takeOver, SuccessorGuardian.takeOver":
       "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which call nobody back.",
     "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",

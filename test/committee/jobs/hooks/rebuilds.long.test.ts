@@ -133,7 +133,9 @@ describe("H6 A cut on Compound v3 installs nothing that the DAO did not choose f
     await expectCutAfterUpgrade(world);
 
     await world.factory.setVersion(await ethers.deployContract("CometFactoryDouble"));
-    expect(await isHeld()).to.equal(true);
+    await networkHelpers.time.increase(LTV_RULE.budgetPeriod);
+    await expectHold(world, "another version");
+    await expect(world.adapter.tighten(world.ids)).to.be.revertedWithCustomError(world.adapter, "OtherCode");
   });
 
   it("when the DAO's last upgrade came before the change of version", async () => {
@@ -142,7 +144,6 @@ describe("H6 A cut on Compound v3 installs nothing that the DAO did not choose f
     await selectNextVersion(world);
 
     await expectHold(world, "another version");
-    await expect(world.adapter.tighten(world.ids)).to.be.revertedWithCustomError(world.adapter, "OtherCode");
     await expectCutAfterUpgrade(world);
   });
 
