@@ -294,6 +294,7 @@ export const lossFeedAbi = new Abi([
 ]);
 
 export const vaultAdapterAbi = new Abi([
+  "function UNREAD_ROUTE_GAS() view returns (uint256)",
   "function WITHDRAW_GAS() view returns (uint256)",
   "function isLendingStopped(address target, address asset) view returns (bool)",
   "function loweredAt(bytes32 id) view returns (uint256)",

@@ -6,9 +6,11 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollateralAdapter.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IMorphoBlue} from "../interfaces/morpho/IMorphoBlue.sol";
-import {IMetaMorphoQueue, IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
+import {IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
+import {IMorphoPositions} from "../interfaces/morpho/IMorphoPositions.sol";
+import {IMorphoRouteAssets} from "../interfaces/morpho/IMorphoRouteKinds.sol";
 import {IMorphoMarketRoute, IMorphoVaultV2} from "../interfaces/morpho/IMorphoVaultV2.sol";
-import {IMorphoDeallocation, IMorphoRouteSupply} from "../interfaces/morpho/IMorphoWithdrawals.sol";
+import {IMorphoDeallocation} from "../interfaces/morpho/IMorphoWithdrawals.sol";
 import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 import {MorphoRoutes} from "../libraries/adapters/MorphoRoutes.sol";
 import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
@@ -29,7 +31,8 @@ import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 /// The one rung: Freeze is cap 0, on the collateral and on each route to a MetaMorpho vault that has a market of it. The
 /// vault lends no more there; if it sends deposits there, they revert. Everybody withdraws, repays and liquidates as before.
 /// What is idle in the collateral's markets goes back into the vault (M1 to M4). So does all that such a MetaMorpho vault
-/// can pay out, from whichever market: its shares bear the losses of all. Routes of other kinds are not looked at.
+/// can pay out, from whichever market: its shares bear the losses of all. A route that cannot be read is neither closed
+/// nor emptied. It counts among the withdrawal's failures, unless it says that it holds nothing.
 ///
 /// Trusts: the vault to hold its caps. A sentinel could also lower any other cap, revoke any call that waits and take any
 /// funds back into the vault; this code lowers those caps, revokes their earlier raises (M5) and withdraws from behind them.
@@ -40,6 +43,14 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
     error RaiseRefused(uint256 supplyCap, uint256 wanted);
     /// @notice The call raises no cap that was lowered here after the call was submitted.
     error NotRevocable(bytes data);
+    /// @notice The route holds these assets in markets that cannot be read, so a freeze does not protect them.
+    error UnreadRoute(address route, uint256 assets);
+
+    /// @notice Most gas that a route whose markets cannot be read gets to show that it is empty.
+    uint256 public constant UNREAD_ROUTE_GAS = 200_000;
+    /// @dev Morpho's SharesMathLib counts these as if they were in every market.
+    uint256 private constant VIRTUAL_SHARES = 1e6;
+    uint256 private constant VIRTUAL_ASSETS = 1;
 
     /// @notice Returns the vault whose caps this adapter changes.
     IMorphoVaultV2 public immutable vault;
@@ -155,33 +166,57 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
         bytes memory data = "";
         uint256 held;
         if (place.marketId == 0) {
-            IERC4626 inner = IERC4626(address(MorphoRoutes.vaultBehind(place.lender)));
+            IERC4626 inner = IERC4626(MorphoRoutes.readMetaMorpho(place.lender).lender);
+            if (address(inner) == address(0)) {
+                _requireEmpty(place.lender);
+                return (0, 0, 0);
+            }
             held = inner.previewRedeem(inner.balanceOf(place.lender));
             withdrawn = Math.min(held, inner.maxWithdraw(place.lender));
         } else {
             IMorphoDebt morpho = IMorphoMarketRoute(place.lender).morpho();
             (IMorphoBlue.MarketParams memory market, uint256 idle) = _accrue(morpho, place.marketId);
-            held = IMorphoRouteSupply(place.lender).expectedSupplyAssets(place.marketId);
+            held = _heldIn(place, morpho);
             (withdrawn, data) = (Math.min(held, idle), abi.encode(market));
         }
         if (withdrawn > 0) IMorphoDeallocation(address(vault)).deallocate(place.lender, data, withdrawn);
         return (withdrawn, held - withdrawn, 0);
     }
 
-    /// @dev Markets come first: a MetaMorpho vault may draw on the same liquidity, and takes far more gas.
+    /// @dev MetaMorpho vaults come last: they may draw on the same liquidity as the markets, and take far more gas.
     function _placesOf(address, address asset) internal view override returns (Place[] memory places) {
-        address[] memory routes = new address[](vault.adaptersLength());
-        for (uint256 i = 0; i < routes.length; ++i) {
-            routes[i] = vault.adapters(i);
-            if (address(MorphoRoutes.vaultBehind(routes[i])) != address(0)) continue;
-            (IMorphoDebt morpho, bytes32[] memory ids) = MorphoRoutes.marketsBehind(routes[i]);
-            for (uint256 j = 0; j < ids.length; ++j) {
-                if (morpho.idToMarketParams(ids[j]).collateralToken == asset) places = _with(places, routes[i], ids[j]);
+        Place[] memory last = new Place[](0);
+        uint256 count = vault.adaptersLength();
+        for (uint256 i = 0; i < count; ++i) {
+            address route = vault.adapters(i);
+            MorphoRoutes.Route memory found = MorphoRoutes.read(route);
+
+            if (found.kind == MorphoRoutes.Kind.Unread) {
+                places = _with(places, route, 0);
+            } else if (found.kind == MorphoRoutes.Kind.MetaMorpho) {
+                if (MorphoRoutes.lendsAgainst(found, asset)) last = _with(last, route, 0);
+            } else {
+                for (uint256 j = 0; j < found.ids.length; ++j) {
+                    if (found.collaterals[j] == asset) places = _with(places, route, found.ids[j]);
+                }
             }
         }
-        for (uint256 i = 0; i < routes.length; ++i) {
-            if (_leadsTo(routes[i], asset)) places = _with(places, routes[i], 0);
-        }
+
+        for (uint256 i = 0; i < last.length; ++i) places = _with(places, last[i].lender, 0);
+    }
+
+    /// @dev What a route can take back from a market whose interest has been added.
+    function _heldIn(Place calldata place, IMorphoDebt morpho) private view returns (uint256) {
+        (bool keepsCount, uint256 shares) = MorphoRoutes.countedShares(place.lender, place.marketId);
+        if (!keepsCount) (shares, , ) = IMorphoPositions(address(morpho)).position(place.marketId, place.lender);
+
+        (uint256 allAssets, uint256 allShares, , , , ) = morpho.market(place.marketId);
+        return Math.mulDiv(shares, allAssets + VIRTUAL_ASSETS, allShares + VIRTUAL_SHARES);
+    }
+
+    function _requireEmpty(address route) private view {
+        uint256 assets = IMorphoRouteAssets(route).realAssets{gas: UNREAD_ROUTE_GAS}();
+        if (assets != 0) revert UnreadRoute(route, assets);
     }
 
     function _lower(bytes memory idData, uint256 supplyCap) private {
@@ -198,14 +233,7 @@ contract MorphoVaultV2Adapter is ICollateralAdapter, WithdrawingFreeze {
 
     /// @dev Whether the route leads to a MetaMorpho vault that has a market of the collateral.
     function _leadsTo(address route, address asset) private view returns (bool) {
-        IMetaMorphoQueue inner = MorphoRoutes.vaultBehind(route);
-        if (address(inner) == address(0)) return false;
-
-        (IMorphoDebt morpho, bytes32[] memory ids) = MorphoRoutes.queueOf(inner);
-        for (uint256 i = 0; i < ids.length; ++i) {
-            if (morpho.idToMarketParams(ids[i]).collateralToken == asset) return true;
-        }
-        return false;
+        return MorphoRoutes.lendsAgainst(MorphoRoutes.readMetaMorpho(route), asset);
     }
 
     function _requireVault(address target) private view {

@@ -15,6 +15,7 @@ import {LossFeed} from "./LossFeed.sol";
 /// - The share is that at the recording. If the market was used in that block, it is that at the recording before.
 /// - Interest that lenders earned since the last recording is deducted from a loss.
 /// - A market counts from the first recording that finds it in the vault's withdraw queue to the first that does not.
+/// - What the vault leaves behind in a market that it removes by force is lost, at its worth at the recording before.
 /// - Where every lender leaves a market and some come back before the next recording, the interest of earlier times looks like
 ///   a loss. A deposit that nobody can withdraw, as Morpho advises for new markets, rules this out.
 ///
@@ -51,13 +52,13 @@ contract MetaMorphoLossFeed is LossFeed {
         (IMorphoDebt morpho, bytes32[] memory queue) = _lentTo();
         bytes32[] memory known = _queue;
         for (uint256 i = 0; i < known.length; ++i) {
-            lost += _lossOf(morpho, known[i]);
+            lost += _lossOf(morpho, known[i], _isAmong(queue, known[i]));
             Market storage market = _markets[known[i]];
             if (market.ownShares == 0) continue;
             debt += Math.mulDiv(market.debt, market.ownShares, Math.max(market.ownShares, market.shares));
         }
         // What a market lost before the vault took it on is not the vault's.
-        for (uint256 i = 0; i < queue.length; ++i) _lossOf(morpho, queue[i]);
+        for (uint256 i = 0; i < queue.length; ++i) if (!_isAmong(known, queue[i])) _lossOf(morpho, queue[i], true);
         _queue = queue;
     }
 
@@ -71,18 +72,36 @@ contract MetaMorphoLossFeed is LossFeed {
         (shares, , ) = morpho.position(id, pool);
     }
 
+    /// @dev The shares of a market that the vault has written off since this was last asked. They stay on Morpho Blue.
+    function _takeAbandoned(IMorphoPositions morpho, bytes32 id, bool isListed) internal virtual returns (uint256) {
+        return isListed ? 0 : Math.min(_markets[id].ownShares, _ownShares(morpho, id));
+    }
+
+    function _isAmong(bytes32[] memory ids, bytes32 id) internal pure returns (bool) {
+        for (uint256 i = 0; i < ids.length; ++i) if (ids[i] == id) return true;
+        return false;
+    }
+
     /// @dev What the vault lost in the market since this was last asked, in the vault's asset.
-    function _lossOf(IMorphoDebt morpho, bytes32 id) private returns (uint256 lost) {
-        (, , , , uint256 usedAt, ) = morpho.market(id);
-        morpho.accrueInterest(morpho.idToMarketParams(id));
-        (uint256 assets, uint256 shares, uint256 debt, , , ) = morpho.market(id);
+    function _lossOf(IMorphoDebt morpho, bytes32 id, bool isListed) private returns (uint256 lost) {
         Market storage market = _markets[id];
-        uint256 sharePrice = Math.mulDiv(assets + VIRTUAL_ASSETS, SCALE, shares + VIRTUAL_SHARES);
+        uint256 abandoned = _takeAbandoned(IMorphoPositions(address(morpho)), id, isListed);
+        lost = Math.mulDiv(abandoned, market.sharePrice, SCALE);
+
         // A depositor who comes or goes for one block must neither enlarge nor hide a loss.
-        if (usedAt != block.timestamp || market.sharePrice == 0) {
-            market.ownShares = _ownShares(IMorphoPositions(address(morpho)), id);
+        (, , , , uint256 usedAt, ) = morpho.market(id);
+        if (usedAt == block.timestamp && market.sharePrice != 0) {
+            market.ownShares = Math.saturatingSub(market.ownShares, abandoned);
+        } else {
+            market.ownShares = isListed ? _ownShares(IMorphoPositions(address(morpho)), id) : 0;
         }
-        if (sharePrice < market.sharePrice) lost = Math.mulDiv(market.ownShares, market.sharePrice - sharePrice, SCALE);
+
+        // A broken interest rate model is a reason to write a market off, so it must not stop the recording.
+        try morpho.accrueInterest(morpho.idToMarketParams(id)) {} catch {}
+        (uint256 assets, uint256 shares, uint256 debt, , , ) = morpho.market(id);
+        uint256 sharePrice = Math.mulDiv(assets + VIRTUAL_ASSETS, SCALE, shares + VIRTUAL_SHARES);
+        lost += Math.mulDiv(market.ownShares, Math.saturatingSub(market.sharePrice, sharePrice), SCALE);
+
         market.sharePrice = sharePrice;
         // Safe casts: at most what Morpho has reported.
         market.shares = uint128(_lasting(shares, market.shares, usedAt));

@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {IMetaMorpho} from "../interfaces/morpho/IMetaMorpho.sol";
 import {IMorphoDebt} from "../interfaces/morpho/IMorphoDebt.sol";
 import {IMorphoPositions} from "../interfaces/morpho/IMorphoPositions.sol";
 import {IMorphoVaultV2} from "../interfaces/morpho/IMorphoVaultV2.sol";
@@ -12,6 +13,9 @@ import {MetaMorphoLossFeed} from "./MetaMorphoLossFeed.sol";
 /// @title MorphoVaultV2LossFeed
 /// @notice A `MetaMorphoLossFeed` of a Morpho Vault V2. Its markets are those in which the vault has something, and those of
 /// the MetaMorpho vaults that it lends to. Each counts once. Of what such a vault has lent, the Vault V2's part counts.
+///
+/// Shares that the curator burns are lost, and so are those behind a route that is removed. On chain a burning looks like a
+/// withdrawal together with a gift to the route, so a stranger who gives up a sum for good can make as much look lost.
 ///
 /// What the vault lends in any other way is not counted, nor what it lends on another Morpho Blue than the first that was found.
 ///
@@ -23,14 +27,29 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
         uint96 part;
     }
 
+    /// @notice A route that could be read at this recording, with its account on Morpho Blue.
+    struct KnownRoute {
+        Lender lender;
+        address route;
+        MorphoRoutes.Kind kind;
+        bool isRemoved;
+    }
+
+    /// @notice A lender's shares of a market at the last recording: those that count for the vault, and the others.
+    struct Stake {
+        uint128 counted;
+        uint128 uncounted;
+    }
+
     uint256 private constant WAD = 1e18;
 
     /// @dev Kept, since the markets of the last recording are read again when the vault has left them all.
     IMorphoDebt private _morpho;
     /// @dev The vault's routes at the last recording: one that was removed since may have lost something before.
     bytes32[] private _routes;
-    /// @dev Behind those routes and today's. Written once a recording, and read for each market.
-    Lender[] private _lenders;
+    /// @dev Of those routes and today's. Written once a recording, and read for each market.
+    KnownRoute[] private _known;
+    mapping(address route => mapping(bytes32 marketId => Stake)) private _stakes;
 
     constructor(address newPool) MetaMorphoLossFeed(newPool) {}
 
@@ -40,8 +59,15 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
         for (uint256 i = 0; i < present.length; ++i) present[i] = bytes20(IMorphoVaultV2(pool).adapters(i));
         bytes32[] memory routes = _joined(present, _routes);
         _routes = present;
-        delete _lenders;
-        for (uint256 i = 0; i < routes.length; ++i) _lenders.push(_lenderOf(address(bytes20(routes[i]))));
+
+        delete _known;
+        for (uint256 i = 0; i < routes.length; ++i) {
+            address route = address(bytes20(routes[i]));
+            MorphoRoutes.Route memory found = MorphoRoutes.read(route);
+            if (found.kind == MorphoRoutes.Kind.Unread) continue;
+
+            _known.push(KnownRoute(_lenderOf(route, found.lender), route, found.kind, i >= present.length));
+        }
         return super._takeStock();
     }
 
@@ -49,39 +75,68 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
         morpho = _morpho;
         uint256 count = IMorphoVaultV2(pool).adaptersLength();
         for (uint256 i = 0; i < count; ++i) {
-            (IMorphoDebt its, bytes32[] memory more) = MorphoRoutes.marketsBehind(IMorphoVaultV2(pool).adapters(i));
-            if (address(morpho) == address(0)) morpho = its;
-            if (address(its) == address(morpho)) ids = _joined(ids, more);
+            MorphoRoutes.Route memory found = MorphoRoutes.read(IMorphoVaultV2(pool).adapters(i));
+            if (address(morpho) == address(0)) morpho = found.morpho;
+            if (address(found.morpho) == address(morpho)) ids = _joined(ids, found.ids);
         }
     }
 
-    function _ownShares(IMorphoPositions morpho, bytes32 id) internal view override returns (uint256 shares) {
-        Lender[] memory lenders = _lenders;
-        for (uint256 i = 0; i < lenders.length; ++i) {
-            (uint256 held, , ) = morpho.position(id, lenders[i].account);
-            shares += Math.mulDiv(held, lenders[i].part, WAD);
+    function _takeAbandoned(IMorphoPositions morpho, bytes32 id, bool) internal override returns (uint256 shares) {
+        KnownRoute[] memory known = _known;
+        for (uint256 i = 0; i < known.length; ++i) {
+            Stake memory before = _stakes[known[i].route][id];
+            Stake memory stake = _readStake(morpho, id, known[i]);
+            _stakes[known[i].route][id] = stake;
+
+            // A write-off takes all that was counted, although the vault may have lent anew since. A gift takes nothing.
+            uint256 moved = Math.min(before.counted, Math.saturatingSub(stake.uncounted, before.uncounted));
+            if (stake.counted == 0 || (moved == before.counted && stake.counted != before.counted)) {
+                shares += Math.mulDiv(moved, known[i].lender.part, WAD);
+            }
         }
     }
 
-    function _lenderOf(address route) private view returns (Lender memory) {
-        IERC20 inner = IERC20(address(MorphoRoutes.vaultBehind(route)));
+    /// @dev As `_takeAbandoned` has just read them.
+    function _ownShares(IMorphoPositions, bytes32 id) internal view override returns (uint256 shares) {
+        KnownRoute[] memory known = _known;
+        for (uint256 i = 0; i < known.length; ++i) {
+            shares += Math.mulDiv(_stakes[known[i].route][id].counted, known[i].lender.part, WAD);
+        }
+    }
+
+    function _readStake(
+        IMorphoPositions morpho,
+        bytes32 id,
+        KnownRoute memory known
+    ) private view returns (Stake memory) {
+        (uint256 held, , ) = morpho.position(id, known.lender.account);
+        uint256 counted = known.isRemoved ? 0 : held;
+
+        if (counted != 0 && known.kind == MorphoRoutes.Kind.MetaMorpho) {
+            (, bool isEnabled, ) = IMetaMorpho(known.lender.account).config(id);
+            if (!isEnabled) counted = 0;
+        } else if (counted != 0) {
+            (bool keepsCount, uint256 shares) = MorphoRoutes.countedShares(known.route, id);
+            if (keepsCount) counted = Math.min(held, shares);
+        }
+
+        // Safe casts: Morpho keeps the sum of a market's shares in 128 bits.
+        return Stake(uint128(counted), uint128(held - counted));
+    }
+
+    function _lenderOf(address route, address account) private view returns (Lender memory) {
         // Safe casts: at most one wad.
-        if (address(inner) == address(0)) return Lender(route, uint96(WAD));
-        uint256 held = inner.balanceOf(route);
-        return Lender(address(inner), held == 0 ? 0 : uint96(Math.mulDiv(held, WAD, inner.totalSupply())));
+        if (account == route) return Lender(route, uint96(WAD));
+        uint256 held = IERC20(account).balanceOf(route);
+        return Lender(account, held == 0 ? 0 : uint96(Math.mulDiv(held, WAD, IERC20(account).totalSupply())));
     }
 
     /// @dev `ids`, then those of `more` that it lacks.
     function _joined(bytes32[] memory ids, bytes32[] memory more) private pure returns (bytes32[] memory all) {
         uint256 count = ids.length;
-        for (uint256 i = 0; i < more.length; ++i) if (!_has(ids, more[i])) ++count;
+        for (uint256 i = 0; i < more.length; ++i) if (!_isAmong(ids, more[i])) ++count;
         all = new bytes32[](count);
         for (count = 0; count < ids.length; ++count) all[count] = ids[count];
-        for (uint256 i = 0; i < more.length; ++i) if (!_has(ids, more[i])) all[count++] = more[i];
-    }
-
-    function _has(bytes32[] memory ids, bytes32 id) private pure returns (bool) {
-        for (uint256 i = 0; i < ids.length; ++i) if (ids[i] == id) return true;
-        return false;
+        for (uint256 i = 0; i < more.length; ++i) if (!_isAmong(ids, more[i])) all[count++] = more[i];
     }
 }

@@ -7,7 +7,7 @@ interface IWithdrawingAdapter {
     /// @param withdrawn What went back into the vault.
     /// @param left What the vault still has in the places that answered.
     /// @param borrowable The part of `left` that nobody has borrowed, and for which the vault has no safe place.
-    /// @param failures Places that reverted or ran out of gas. What they hold is in none of the sums.
+    /// @param failures Places that reverted, ran out of gas or cannot be read. What they hold is in none of the sums.
     struct Withdrawal {
         uint256 withdrawn;
         uint256 left;
@@ -21,7 +21,7 @@ interface IWithdrawingAdapter {
     /// @notice Emitted when a withdrawal of idle assets reverts or runs out of gas. The freeze stays in force, and
     /// anyone may try again with `withdrawIdle`.
     /// @param lender What lends there for the vault: one of its routes, or itself. Zero where no place was tried.
-    /// @param marketId On Morpho Blue; zero for a whole MetaMorpho vault.
+    /// @param marketId On Morpho Blue; zero for a whole MetaMorpho vault, or for a route that cannot be read.
     /// @param cause What it reverted with; nothing where it ran out of gas.
     event WithdrawalFailed(address indexed asset, address indexed lender, bytes32 marketId, bytes cause);
 

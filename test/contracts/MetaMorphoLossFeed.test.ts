@@ -146,8 +146,9 @@ describe("MetaMorphoLossFeed", () => {
     expect([await share(), await record()]).to.deep.equal([0, 0]);
   });
 
-  it("R12 counts a market's losses while the vault's queue names it, in whatever place", async () => {
-    const { allocator, dao, lose, loseAll, record, steth, vault } = await networkHelpers.loadFixture(fixture);
+  it("R12 counts a market's losses while the vault's queue names it, and what a forced removal leaves there", async () => {
+    const { allocator, dao, feed, lose, loseAll, record, steth, vault } =
+      await networkHelpers.loadFixture(fixture);
     const queue = vault.connect(allocator);
     await queue.updateWithdrawQueue([1, 0]);
     expect(await record()).to.equal(0);
@@ -159,7 +160,8 @@ describe("MetaMorphoLossFeed", () => {
     await networkHelpers.time.increase(86_400);
     await queue.updateWithdrawQueue([0]);
     const after = await record();
-    expectNearly(after, LOST, 1e-3);
+    const [recorded] = await feed.queryFilter(feed.filters.LossRecorded());
+    expect([after, recorded!.args.lost / USDC]).to.deep.equal([0.5, 1_000_000n]);
 
     await loseAll();
     expect(await record(), "lost without the vault").to.equal(after);

@@ -1,7 +1,9 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { morphoPrice } from "../fixtures/adapters/deployMetaMorpho.ts";
+import { VAULT_TIMELOCK, morphoPrice } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { deployVaultV2, marketData } from "../fixtures/adapters/deployVaultV2.ts";
+import { UNREAD_ROUTES, addUnreadRoute } from "../fixtures/adapters/unreadRoutes.ts";
+import type { UnreadRoute } from "../fixtures/adapters/unreadRoutes.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
 
 const USDC = 10n ** 6n;
@@ -31,7 +33,15 @@ const fixture = async () => {
     await steth.oracle.setPrice(morphoPrice(147n));
     await morpho.connect(liquidator).liquidate(steth.params, bad!, 100n * 10n ** 18n, 0, "0x");
   };
-  return { ...world, feed, record, lose };
+  /** The whole dollars of every loss that the feed has recorded, after two more recordings. */
+  const listLosses = async () => {
+    await record();
+    await record();
+    return (await feed.queryFilter(feed.filters.LossRecorded())).map(({ args }) =>
+      Math.round(Number(args.lost) / 1e6),
+    );
+  };
+  return { ...world, feed, record, lose, listLosses };
 };
 
 const LOST = 2_917 / 85_917;
@@ -90,11 +100,72 @@ describe("MorphoVaultV2LossFeed", () => {
     expect(await feed.parts()).to.equal(1n);
   });
 
-  it("R12 counts a loss although the curator has removed the way to its market since", async () => {
-    const { feed, record, lose, curate, vault, route } = await networkHelpers.loadFixture(fixture);
+  it("R12 counts all behind a route that the curator has removed, and its earlier loss only once", async () => {
+    const { feed, listLosses, lose, curate, vault, route } = await networkHelpers.loadFixture(fixture);
     await lose();
     await curate(vault.interface.encodeFunctionData("removeAdapter", [route]));
+
     expect(await feed.parts()).to.equal(0n);
-    expectNearly(await record(), LOST, 1e-4);
+    expect(await listLosses()).to.deep.equal([200_000]);
+  });
+
+  it("R12 counts what is lent through Morpho's first adapter, beside routes that cannot be read", async () => {
+    const world = await networkHelpers.loadFixture(fixture);
+    for (const kind of Object.keys(UNREAD_ROUTES) as UnreadRoute[])
+      await addUnreadRoute(connection, world, kind);
+    await world.lendThroughFirst(world.link, 100_000n * USDC);
+    await world.borrow(world.deployer, { market: world.link, held: 50_000n, owed: 50_000n });
+    await world.record();
+
+    await world.lose();
+    expectNearly(await world.record(), 2_917 / 135_917, 2e-4);
+  });
+
+  type World = Awaited<ReturnType<typeof fixture>>;
+  const AFTER_BURNING: Readonly<Record<string, (world: World) => Promise<unknown>>> = {
+    "their market then loses": ({ lose }) => lose(),
+    "the vault lends there again": ({ lend, steth }) => lend(steth, 300_000n * USDC),
+    "their market is no longer listed": ({ vault, allocator, route, steth }) =>
+      vault.connect(allocator).deallocate(route, marketData(steth), 0),
+    "the interest rate model reverts": ({ steth }) => networkHelpers.setCode(steth.params.irm, "0x5f5ffd"),
+  };
+
+  for (const [what, act] of Object.entries(AFTER_BURNING))
+    it(`R12 counts burnt shares once, also if ${what}`, async () => {
+      const world = await networkHelpers.loadFixture(fixture);
+      await world.burnShares(world.steth);
+      await act(world);
+
+      expect(await world.listLosses()).to.deep.equal([200_000]);
+    });
+
+  it("R12 takes neither a gift nor a withdrawal for burnt shares", async () => {
+    const { listLosses, record, usdc, morpho, deployer, vault, allocator, route, steth } =
+      await networkHelpers.loadFixture(fixture);
+    const give = (usd: bigint) => morpho.connect(deployer).supply(steth.params, usd * USDC, 0, route, "0x");
+    await usdc.mint(deployer, 400_000n * USDC);
+    await usdc.approve(morpho, 400_000n * USDC);
+
+    await give(300_000n);
+    await record();
+    await give(10_000n);
+    await vault.connect(allocator).deallocate(route, marketData(steth), 50_000n * USDC);
+
+    expect(await listLosses()).to.deep.equal([]);
+  });
+
+  it("P7 counts its part of a market that its MetaMorpho vault removes by force", async () => {
+    const { listLosses, record, addRoute, toV1, lend, v1, steth } = await networkHelpers.loadFixture(fixture);
+    await v1.deposit(400_000n * USDC);
+    await addRoute(toV1);
+    await lend("v1", 100_000n * USDC);
+    await record();
+
+    await v1.vault.submitCap(steth.params, 0);
+    await v1.vault.submitMarketRemoval(steth.params);
+    await networkHelpers.time.increase(VAULT_TIMELOCK);
+    await v1.vault.updateWithdrawQueue([1]);
+
+    expect(await listLosses()).to.deep.equal([100_000]);
   });
 });

@@ -85,7 +85,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "vaultAdapterAbi",
     "MorphoVaultV2Adapter",
-    "WITHDRAW_GAS isLendingStopped loweredAt revokeRaise rungOf vault withdrawIdle",
+    "UNREAD_ROUTE_GAS WITHDRAW_GAS isLendingStopped loweredAt revokeRaise rungOf vault withdrawIdle",
   ],
   ["simulatorAbi", "IPayloadSimulator", "ask"],
   ["multicallAbi", "Multicall3", "aggregate3"],

@@ -33,6 +33,7 @@ contract CometDouble is CometConfigurationDouble {
         Transfer
     }
 
+    event AbsorbCollateral(address indexed by, address indexed from, address indexed asset, uint256 sum, uint256 usd);
     event AbsorbDebt(address indexed absorber, address indexed borrower, uint256 basePaidOut, uint256 usdValue);
     event PauseAction(bool supplyPaused, bool transferPaused, bool withdrawPaused, bool absorbPaused, bool buyPaused);
     event Supply(address indexed from, address indexed dst, uint256 amount);
@@ -234,7 +235,9 @@ contract CometDouble is CometConfigurationDouble {
             uint256 seized = collateralBalanceOf[account][info.asset];
             collateralBalanceOf[account][info.asset] = 0;
             totalsCollateral[info.asset] -= seized;
-            value += (((seized * getPrice(info.priceFeed)) / info.scale) * info.liquidationFactor) / FACTOR_SCALE;
+            uint256 worth = (seized * getPrice(info.priceFeed)) / info.scale;
+            value += (worth * info.liquidationFactor) / FACTOR_SCALE;
+            if (seized != 0) emit AbsorbCollateral(absorber, account, info.asset, seized, worth);
         }
         uint256 basePrice = getPrice(baseTokenPriceFeed);
         int256 owed = baseOf(account);

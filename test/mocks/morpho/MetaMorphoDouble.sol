@@ -65,6 +65,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
     error UnauthorizedMarket(Id id);
 
     event SetCap(address indexed caller, Id indexed id, uint256 cap);
+    event SetWithdrawQueue(address indexed caller, Id[] newWithdrawQueue);
     event RevokePendingCap(address indexed caller, Id indexed id);
 
     IMorpho public immutable MORPHO;
@@ -167,6 +168,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
             delete config[id];
         }
         withdrawQueue = queue;
+        emit SetWithdrawQueue(msg.sender, queue);
     }
 
     /// @notice Moves the vault's assets to the named sums, withdrawals first; `type(uint256).max` takes what is left.
@@ -207,7 +209,7 @@ contract MetaMorphoDouble is ERC4626, Ownable {
         return withdrawQueue.length;
     }
 
-    function totalAssets() public view override returns (uint256 assets) {
+    function totalAssets() public view virtual override returns (uint256 assets) {
         for (uint256 i = 0; i < withdrawQueue.length; ++i) {
             assets += MORPHO.expectedSupplyAssets(_paramsOf(withdrawQueue[i]), address(this));
         }

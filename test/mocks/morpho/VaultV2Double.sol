@@ -26,6 +26,7 @@ contract VaultV2Double {
     error ZeroAllocation();
 
     event Constructor(address indexed owner, address indexed asset);
+    event RemoveAdapter(address indexed account);
     event Submit(bytes4 indexed selector, bytes data, uint256 executableAt);
 
     address public immutable owner;
@@ -99,6 +100,7 @@ contract VaultV2Double {
         adapters[place] = adapters[adapters.length - 1];
         adapters.pop();
         delete isAdapter[route];
+        emit RemoveAdapter(route);
     }
 
     function increaseRelativeCap(bytes calldata idData, uint256 cap) external afterItsWait {
