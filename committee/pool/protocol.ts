@@ -2,7 +2,7 @@ import { NOBODY } from "../chain/logs.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { PinnedReader } from "../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import type { Cash } from "./cash.ts";
 import type { Controls } from "./controls.ts";
 import type { Gauge } from "./gauge.ts";
@@ -35,6 +35,8 @@ export interface Protocol {
   readonly findTerms?: FindTerms;
   /** Without it the tab Markets shows the supply, the debt and the caps as unknown. */
   readonly readUsage?: ReadUsage;
+  /** Where reserves or lenders bear a loss at once, so that neither a loan nor `writeOffs` need show it. */
+  readonly readSettledLoss?: ReadSettledLoss;
   /** Without it the timeline lacks what admins change in the pool, and the restrictions are unknown. */
   readonly controls?: Controls;
 }
@@ -96,9 +98,18 @@ export interface Listings {
 export interface WriteOff {
   readonly market: Hex;
   readonly asset: Hex;
-  /** NaN where it cannot be valued. */
+  /** NaN where it cannot be valued. Unless the protocol `countsInUsd`, it may count in the lent asset: value `tokens`. */
   readonly usd: number;
+  /** In whole tokens; NaN where the pool does not say. */
+  readonly tokens?: number;
 }
+
+/** The whole lent tokens that a pool wrote off in these blocks, both included; NaN if unknown. `at` is pinned to `to`. */
+export type ReadSettledLoss = (
+  pool: Hex,
+  blocks: { readonly from: bigint; readonly to: Block; readonly rpc: Pick<Rpc, "send" | "block"> },
+  at: PinnedReader,
+) => Promise<number>;
 
 export interface Listing {
   readonly asset: Hex;

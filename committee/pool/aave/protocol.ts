@@ -13,6 +13,7 @@ import { openAave } from "./loans.ts";
 import { findAaveTerms } from "./probes.ts";
 import { readAaveUsage } from "./usage.ts";
 import { AAVE_WORDS } from "./words.ts";
+import { readDeficits } from "./write-offs.ts";
 
 const WAD = 10n ** 18n;
 
@@ -71,8 +72,13 @@ async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {
       cash: reserve === null ? undefined : cashAt(asset, reserve.aToken, unit),
     };
   });
+  const [listed, writeOffs] = await Promise.all([
+    Promise.all(assets),
+    readDeficits(address, oracle, reserves, at),
+  ]);
   return {
-    assets: await Promise.all(assets),
+    assets: listed,
+    writeOffs,
     root,
     notBefore: Date.UTC(2022, 0) / 1_000,
     liftOf: (asset) => [

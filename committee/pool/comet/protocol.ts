@@ -12,6 +12,7 @@ import { cometControls } from "./controls.ts";
 import { openComet } from "./loans.ts";
 import { findCometTerms } from "./probes.ts";
 import { readCometUsage } from "./usage.ts";
+import { readAbsorbedShortfall, readUncovered } from "./write-offs.ts";
 
 export const comet: Protocol = {
   words: {
@@ -39,6 +40,7 @@ export const comet: Protocol = {
   healthOf: (pool, borrower) =>
     mapView(cometAbi.at(pool).isLiquidatable(borrower), (isDue) => ({ isDue, health: null })),
   findTerms: findCometTerms,
+  readSettledLoss: readAbsorbedShortfall,
   readUsage: readCometUsage,
   controls: cometControls,
 };
@@ -67,6 +69,7 @@ async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
   return {
     lent,
     assets: await Promise.all([listing(lent, lentFeed), ...collaterals]),
+    writeOffs: await readUncovered(pool, at),
     notBefore: Date.UTC(2022, 6) / 1_000,
     liftOf: () => [`pause(false, false, false, false, false) on the market ${pool}`],
   };

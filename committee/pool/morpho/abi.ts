@@ -26,6 +26,8 @@ export const PRICE_SCALE = 10n ** 36n;
 /** MetaMorpho and Vaults V2: each has a part of it. */
 export const vaultAbi = new Abi([
   "event Constructor(address indexed owner, address indexed asset)",
+  "event RemoveAdapter(address indexed adapter)",
+  "event SetWithdrawQueue(address indexed caller, bytes32[] ids)",
   "event Submit(bytes4 indexed selector, bytes data, uint256 executableAt)",
   "function MORPHO() view returns (address)",
   "function absoluteCap(bytes32 id) view returns (uint256)",
@@ -37,18 +39,24 @@ export const vaultAbi = new Abi([
   "function executableAt(bytes data) view returns (uint256)",
   "function increaseAbsoluteCap(bytes idData, uint256 cap)",
   "function isSentinel(address account) view returns (bool)",
+  "function lostAssets() view returns (uint256)",
   "function owner() view returns (address)",
   "function setCurator(address curator)",
   "function setIsSentinel(address account, bool isSentinel)",
   "function totalAssets() view returns (uint256)",
   "function withdrawQueue(uint256 place) view returns (bytes32)",
+  "function withdrawQueueLength() view returns (uint256)",
 ]);
 
 /** What lends for a Vault V2, to markets or to a MetaMorpho vault. Morpho calls it an adapter. */
 export const routeAbi = new Abi([
+  "event BurnShares(bytes32 indexed id, uint256 shares)",
   "function marketIds(uint256 place) view returns (bytes32)",
   "function marketIdsLength() view returns (uint256)",
+  "function marketParamsList(uint256 place) view returns (address, address, address, address, uint256)",
+  "function marketParamsListLength() view returns (uint256)",
   "function morpho() view returns (address)",
   "function morphoVaultV1() view returns (address)",
   "function realAssets() view returns (uint256)",
+  "function supplyShares(bytes32 id) view returns (uint256)",
 ]);

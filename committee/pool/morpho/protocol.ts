@@ -9,9 +9,11 @@ import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readCapped } from "./caps.ts";
 import { morphoControls } from "./controls.ts";
 import { bonusOf, openVault } from "./loans.ts";
+import { readLostAssets } from "./lost-assets.ts";
 import { findExecutedRaise } from "./raises.ts";
 import { readVaultUsage } from "./usage.ts";
 import { readVault } from "./vault.ts";
+import { readVaultLoss } from "./write-offs.ts";
 
 export const morpho: Protocol = {
   words: { title: "Morpho vault", stops: {} },
@@ -23,6 +25,7 @@ export const morpho: Protocol = {
   countsInUsd: false,
   // Nobody can stop a market of Morpho Blue.
   stopOf: () => Promise.resolve("none"),
+  readSettledLoss: readVaultLoss,
   readUsage: readVaultUsage,
   controls: morphoControls,
 };
@@ -63,6 +66,7 @@ async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promis
         (route) => `The vault ${vault} lends through ${route}, whose collaterals are unknown.`,
       ),
     ],
+    writeOffs: await readLostAssets(found, at),
     root: found.morpho === NOBODY ? vault : found.morpho,
     notBefore: Date.UTC(2023, 10) / 1_000,
     findRaise: version === 2 ? (...search) => findExecutedRaise(vault, ...search) : undefined,

@@ -18,6 +18,8 @@ interface Move {
   readonly block: bigint;
   readonly lender: bigint;
   readonly shares: bigint;
+  /** Whether somebody else supplied them in his name. */
+  readonly isGift: boolean;
 }
 
 /** A lender of the vault, with its shares of a market now. */
@@ -44,13 +46,22 @@ export async function readShares(
   const moves = logs.map(({ topics: [event, id = "", second, third], data, blockNumber }): Move => {
     const shares = wordsOf(data as Hex).at(-1) ?? 0n;
     const [lender = "0x0", added] = event === SUPPLY ? [third, shares] : [second, -shares];
-    return { id, block: BigInt(blockNumber), lender: BigInt(lender), shares: added };
+    return {
+      id,
+      block: BigInt(blockNumber),
+      lender: BigInt(lender),
+      shares: added,
+      isGift: lender !== second,
+    };
   });
   const readMarket = async ({ id, lenders }: VaultMarket) => {
     const positions = lenders.map(({ address }) => blueAbi.at(morpho).position(id, address));
 
     const [totals, ...own] = await readViews([blueAbi.at(morpho).market(id), ...positions], at);
-    const holdings = lenders.map((lender, i) => ({ ...lender, shares: own[i]?.lentShares ?? 0n }));
+    const holdings = lenders.map((lender, i) => ({
+      ...lender,
+      shares: lender.countedShares ?? own[i]?.lentShares ?? 0n,
+    }));
     const inMarket = moves.filter((move) => move.id === id);
     const share = shareIn(totals, holdings, inMarket, blocks);
     return { share, owed: share * Number(totals.owedAssets) };
@@ -69,8 +80,10 @@ function shareIn(
   const heldAt = (block: bigint, now: bigint, changes: readonly Move[]): number =>
     Number(changes.reduce((held, move) => (move.block > block ? held - move.shares : held), now));
   const ownAt = (block: bigint): number =>
-    lenders.reduce((sum, { address, part, shares }) => {
-      const own = moves.filter(({ lender }) => lender === BigInt(address));
+    lenders.reduce((sum, { address, part, shares, countedShares }) => {
+      const own = moves.filter(
+        ({ lender, isGift }) => lender === BigInt(address) && (!isGift || countedShares === undefined),
+      );
       return sum + part * heldAt(block, shares, own);
     }, 0);
   const own = medianOf(blocks.map(ownAt));

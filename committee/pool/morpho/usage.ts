@@ -55,7 +55,9 @@ async function readStake(
     ),
   ]);
 
-  const shares = sum(lenders.map(({ part }, i) => part * Number(positions[i]?.lentShares)));
+  const shares = sum(
+    lenders.map(({ part, countedShares }, i) => part * Number(countedShares ?? positions[i]?.lentShares)),
+  );
   const part = market.lentShares === 0n ? 0 : shares / Number(market.lentShares);
 
   return { lent: part * Number(market.lentAssets), owed: part * Number(market.owedAssets) };

@@ -29,6 +29,7 @@ import { linkBehind, oracleInWords } from "./oracles.ts";
 import { readListings, requirePool } from "./protocol.ts";
 import type { Known, KnownPool } from "./protocol.ts";
 import { readTripwires } from "./tripwires.ts";
+import { flagWriteOffs } from "./write-offs.ts";
 
 /** Prices that are older than the loans by more are flagged. */
 const FRESH_S = 6 * HOUR_S;
@@ -79,9 +80,10 @@ export async function readChain(
     const trips = (tripwires.trips ?? []).map(
       ({ rule, evidence }) => `The tripwire ${rule} trips. ${evidence}`,
     );
+    const warnings = [...(found.warnings ?? []), ...(await flagWriteOffs(survey, block, at))];
     const withPrices = async (reading: Reading) => {
       const loans = subjectOf(reading, survey, assumptions);
-      const subject = { ...loans, tripwires, flags: [...trips, ...(found.warnings ?? []), ...loans.flags] };
+      const subject = { ...loans, tripwires, flags: [...trips, ...warnings, ...loans.flags] };
       return { pool: subject, prices: await pricesOf(seriesIn(subject.assets), survey, reading.block) };
     };
     const input = { pool: { pool, assets }, found, chain, listed: borrowers, options, otherWays: OTHER_WAYS };
@@ -195,8 +197,9 @@ function subjectOf(
   const differing = listDisputed(book);
   const used = usedBy(book.loans, ["collateral", "debt"]);
   const unknown = assets.filter((asset, i) => used.has(i) && asset.isOracleUnknown).map(({ name }) => name);
-  const writtenOff = writeOffs.flatMap(({ market, asset: token, usd }): Loan[] => {
+  const writtenOff = writeOffs.flatMap(({ market, asset: token, tokens, usd: ownUsd }): Loan[] => {
     const asset = book.assets.findIndex((one) => one.asset === token);
+    const usd = tokens === undefined ? ownUsd : (tokens * Number(book.assets[asset]?.price)) / 1e8;
     return usd > 0 ? [{ borrower: market, collateral: [], debt: [{ asset, usd }], oldBadDebtUsd: usd }] : [];
   });
   return inOrder({

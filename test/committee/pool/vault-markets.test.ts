@@ -5,7 +5,10 @@ import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
 import { requirePool } from "../../../scripts/assess/chain/protocol.ts";
+import { flagWriteOffs } from "../../../scripts/assess/chain/write-offs.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
+import { UNREAD_ROUTES, addUnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";
+import type { UnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
@@ -63,13 +66,30 @@ describe("A Morpho Vault V2", () => {
     expect((await read()).loans[0]).to.deep.equal([17_000, "0.400"]);
   });
 
-  it("is in doubt where it lends in a way that cannot be read", async () => {
-    const { read, addRoute } = await networkHelpers.loadFixture(aVault);
-    const unknown = await (await ethers.deployContract("UnknownRouteDouble")).getAddress();
-    await addRoute(unknown);
-    expect((await read()).doubts).to.deep.equal([
-      `The vault also lends through ${lowerHex(unknown)}, whose loans cannot be read.`,
-    ]);
+  for (const kind of Object.keys(UNREAD_ROUTES) as UnreadRoute[])
+    it(`is in doubt while a route that ${kind} holds money, and keeps its other loans`, async () => {
+      const world = await networkHelpers.loadFixture(aVault);
+      const { address, empty } = await addUnreadRoute(connection, world, kind);
+      await world.lendThroughFirst(world.steth, 100_000n * USDC);
+
+      const { doubts, loans } = await world.read();
+      expect(doubts).to.deep.equal([
+        `The vault also lends through ${lowerHex(address)}, whose loans cannot be read.`,
+      ]);
+      expect(loans.map(([, share]) => share)).to.deep.equal(["0.400", "1.000"]);
+
+      await empty();
+      expect((await world.read()).doubts).to.deep.equal([]);
+    });
+
+  it("has unknown write-offs while a route cannot be read", async () => {
+    const world = await networkHelpers.loadFixture(aVault);
+    await addUnreadRoute(connection, world, "reverts");
+
+    const pool = lowerHex(world.address);
+    const at = await world.pinned();
+    const read = { pool, found: await requirePool(pool, at), known: [], chain: { rpc } };
+    expect((await flagWriteOffs(read, await rpc.head(NEVER), at)).join()).to.contain("could not be read");
   });
 
   it("is known to assess and to the tripwires, with its collaterals", async () => {

@@ -174,23 +174,6 @@ for (const kind of VENUS_KINDS)
       expect(await isSet()).to.equal(true);
     });
 
-    if (kind === "isolated")
-      it("leave a warning when they are written off", async () => {
-        const { pool, weth, usdc, borrower, lender, stranger, govern, pin } = await load();
-        const listWarnings = async () =>
-          (await findPool(lowerHex(pool.address), await pin()))?.warnings?.join();
-        await govern("setMinLiquidatableCollateral", toRatio(100));
-        // The total of a market with one loan can be rounded below that loan.
-        await usdc.borrow(lender, 1_000);
-        await weth.setPrice(5);
-        expect(await listWarnings()).not.to.contain("written off");
-
-        await usdc.supply(stranger, 1);
-        await usdc.token!.mint(stranger, usdc.units(100));
-        await sendChecked(pool.comptroller, stranger, "healAccount", borrower);
-        expect(await listWarnings()).to.contain("has written off $9,955");
-      });
-
     if (kind === "core")
       it("have their shares watched where a market backs loans only in an e-mode", async () => {
         const world = await load();

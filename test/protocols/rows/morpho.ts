@@ -97,14 +97,15 @@ export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
   };
 };
 
-/** A double of the vault on Morpho Blue's own code. It lends against wstETH directly, and through a MetaMorpho vault. */
+/** A double of the vault on Morpho Blue's own code. It lends against wstETH through both market adapters and a MetaMorpho vault. */
 export const openVaultV2: Row<VaultV2> = async (connection) => {
   const world = await deployVaultV2(connection);
   const { vault, address, steth, link, capOf } = world;
   const routeId = keccak256(AbiCoder.defaultAbiCoder().encode(["string", "address"], ["this", world.toV1]));
 
   await world.addRoute(world.toV1);
-  await world.lend(steth, dollars(0.5 * LENT_USD));
+  await world.lend(steth, dollars(0.3 * LENT_USD));
+  await world.lendThroughFirst(steth, dollars(0.2 * LENT_USD));
   await world.lend("v1", dollars(0.2 * LENT_USD));
   await world.lend(link, dollars(0.3 * LENT_USD));
 

@@ -8,6 +8,8 @@ import type { PinnedReader } from "../../../chain/chain-reader.ts";
 import { readEach, readOptionalView, readOptionalViews, readView } from "../../../chain/views.ts";
 import { vaultAbi } from "../../../pool/morpho/abi.ts";
 import { readExecutableAt, readRaises } from "../../../pool/morpho/raises.ts";
+import { describeUnprotected } from "../../../pool/morpho/unprotected.ts";
+import { readVault } from "../../../pool/morpho/vault.ts";
 
 /** A collateral of a Morpho vault that the guardian may freeze. */
 export interface Guarded {
@@ -119,7 +121,11 @@ export async function withdrawalDue(
   const { withdrawn, left, borrowable, failures, gas } = best;
   const problems = [
     ...(failures > 0n
-      ? [trouble(`${failures} withdrawal(s) fail: check the adapter's role, and the markets`)]
+      ? [
+          trouble(
+            `${failures} withdrawal(s) fail: check the adapter's role, the markets, and whether all routes can be read`,
+          ),
+        ]
       : []),
     ...(borrowable > 0n
       ? [trouble("its money can still be borrowed: give the vault an idle market with room, or reallocate")]
@@ -130,6 +136,17 @@ export async function withdrawalDue(
   const total = await readOptionalView(vaultAbi.at(vault).totalAssets(), at);
   const isSmall = withdrawn * SMALL_PART < (total ?? withdrawn + left);
   return { calls: [{ act: "withdrawIdle", adapter, data, gas, isSmall }], problems };
+}
+
+/** Of a Vault V2 with a frozen collateral. An adapter of 0.8.0 or before reports none of this. A sentence each. */
+export async function listUnprotected({ adapter, vault }: Guarded, at: PinnedReader): Promise<string[]> {
+  const [found, gas] = await Promise.all([
+    readVault(vault, at),
+    readOptionalView(vaultAdapterAbi.at(adapter).UNREAD_ROUTE_GAS(), at),
+  ]);
+  const clauses = found === null ? ["its routes cannot be read"] : describeUnprotected(found, gas !== null);
+
+  return clauses.map((clause) => `The vault ${vault} has a frozen collateral, but ${clause}.`);
 }
 
 /** The raises that were submitted before the adapter lowered their cap, and wait still. */

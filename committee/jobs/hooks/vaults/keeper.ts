@@ -14,6 +14,7 @@ import {
   isFrozen,
   isLendingStopped,
   listOverdueRaises,
+  listUnprotected,
   readGuarded,
   revocationsDue,
   withdrawalDue,
@@ -148,7 +149,9 @@ export class VaultKeeper {
         await Promise.all(open.map((one) => listOverdueRaises(one, head.timestamp, at)))
       ).flat();
     const problems = [...withdrawals, ...revocations].flatMap((due) => due.problems);
-    this.#say([...new Set(refusals), ...problems, ...this.#overdue]);
+    const withFreeze = [...vaults.values()].filter((one) => frozen.some(({ vault }) => vault === one.vault));
+    const unprotected = await Promise.all(withFreeze.map((one) => listUnprotected(one, at)));
+    this.#say([...new Set(refusals), ...problems, ...unprotected.flat(), ...this.#overdue]);
   }
 
   /** Makes the calls whose turn has come, and notes in `turns` when that of the others comes. Resolves with the refusals. */

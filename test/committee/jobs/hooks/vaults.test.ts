@@ -15,6 +15,7 @@ import released from "../../../../scripts/deploy/released.json" with { type: "js
 import { VAULT_TIMELOCK } from "../../../fixtures/adapters/deployMetaMorpho.ts";
 import { collateralIdData, deployVaultV2 } from "../../../fixtures/adapters/deployVaultV2.ts";
 import { deployHooksOn, freezeOnly } from "../../../fixtures/adapters/hooks.ts";
+import { addUnreadRoute } from "../../../fixtures/adapters/unreadRoutes.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER } from "../../pool/aLendingPool.ts";
@@ -27,14 +28,15 @@ const TURN_MS = 12_000;
 const MEMBERS = [0, 1, 2];
 
 /** A vault has 100,000 in the market of wstETH, of which 17,000 are borrowed. */
-async function aGuardedVault(version: "new" | "old" | "MetaMorpho") {
+async function aGuardedVault(version: "new" | "old" | "0.8.0" | "MetaMorpho") {
   const world = await deployVaultV2(connection);
   const { steth, v1, dao, usdc } = world;
   const target = version === "MetaMorpho" ? v1.address : world.address;
   const subject = { target, asset: steth.params.collateralToken, admin: dao.address };
   const { steward, guardian, id, rounds } = await deployHooksOn(connection, subject);
   const built = await ethers.getContractFactory("MorphoVaultV2Adapter");
-  const code = version === "old" ? released["0.4.0"].MorphoVaultV2Adapter.bytecode : built.bytecode;
+  const earlier = released[version === "old" ? "0.4.0" : "0.8.0"].MorphoVaultV2Adapter;
+  const { bytecode: code } = version === "new" ? built : earlier;
   const adapter = await (version === "MetaMorpho"
     ? ethers.deployContract("MetaMorphoVaultAdapter", [target, [steth.id], steward, guardian])
     : new ethers.ContractFactory(built.interface, code, built.runner).deploy(target, steward, guardian));
@@ -271,4 +273,19 @@ describe("The keeping of a Morpho vault", () => {
     expect(await look()).to.deep.equal([1, 0, 0]);
     expect(first.check[0]?.ok).to.equal(true);
   });
+
+  for (const version of ["new", "0.8.0"] as const)
+    it(`M6 names the routes that a freeze leaves unprotected, with the adapter ${version}`, async () => {
+      const world = await aGuardedVault(version);
+      const ofFirstKind = await world.lendThroughFirst(world.steth, 50_000n * USDC);
+      const unread = await addUnreadRoute(connection, world, "is of an unknown kind");
+      const { look, first } = await world.aCommittee();
+
+      await world.freeze();
+      await look();
+
+      const isNamed = (route: string) =>
+        first.check[0]?.advice?.includes(`${lowerHex(route)} is unprotected`);
+      expect([unread.address, ofFirstKind].map(isNamed)).to.deep.equal([true, version === "0.8.0"]);
+    });
 });
