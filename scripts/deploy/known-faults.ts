@@ -31,6 +31,24 @@ const FAULTS: readonly (readonly [contracts: RegExp, lastRelease: string, fault:
     "can make the loans of a market without collateral factor liquidatable",
   ],
   [/^RiskCanceller$/, "0.7.0", "can be removed by the normal quorum"],
+  [
+    /VaultV2Adapter$/,
+    "0.8.0",
+    "leaves money behind Morpho's first market adapter and unknown routes in a freeze, without reporting it",
+  ],
+  [
+    /^MorphoVaultV2LossFeed$/,
+    "0.8.0",
+    "misses burnt shares, removed routes and all behind Morpho's first market adapter",
+  ],
+  [/Morpho.*LossFeed$/, "0.8.0", "misses the loss when a MetaMorpho vault removes a market by force"],
+  [/^VenusPauseAdapter$/, "0.8.0", "lets a frozen collateral back withdrawals of sound collateral"],
+  [/^CometV3CollateralAdapter$/, "0.8.0", "can install new code with a cut if the factory's version changes"],
+  [
+    /^CometV3(Shared)?PauseAdapter$/,
+    "0.8.0",
+    "locks in every lender during a freeze, even on a market that can deactivate one collateral",
+  ],
 ];
 
 const isLater = (release: string, other: string): boolean =>
@@ -52,7 +70,7 @@ export function findKnownFault(
   return {
     address,
     sentence: `${id} at ${address}, of release ${release}, ${faults.map(([, , fault]) => fault).join(", and ")}.`,
-    isReplaceable: canHandOver(release) && !id.includes("LossFeed"),
+    isReplaceable: canHandOver(release),
   };
 }
 

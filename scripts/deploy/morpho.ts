@@ -1,6 +1,7 @@
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { marketOracleAbi, vaultAbi } from "../../committee/pool/morpho/abi.ts";
 import { capIdOf } from "../../committee/pool/morpho/caps.ts";
+import { describeUnprotected } from "../../committee/pool/morpho/unprotected.ts";
 import { askVault } from "../../committee/pool/morpho/vault.ts";
 import type { VaultMarket } from "../../committee/pool/morpho/vault.ts";
 import { DeployError } from "./chain.ts";
@@ -176,6 +177,7 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
     checkRoles: async ({ pauseAdapter }, eventsOf) => [
       ...differencesOf(true, await ask(calls.isSentinel(addressOf(pauseAdapter))), "adapter.sentinel"),
       ...(await revocableRaises(vault, addressOf(pauseAdapter), eventsOf)),
+      ...describeUnprotected(state, await readsFirstRoutes(reader, addressOf(pauseAdapter))),
     ],
     listRevocations: (adapter) => [
       planRevocation(
@@ -184,14 +186,19 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
         () => ask(calls.isSentinel(adapter)),
       ),
     ],
-    advice: () => {
-      const others = new Set([...state.inner, ...state.unread]);
-      return Promise.resolve(
-        [...others].map((one) => `The vault also lends through ${one}, where no cap of a collateral counts.`),
-      );
-    },
+    advice: () =>
+      Promise.resolve([
+        ...state.inner.map(
+          (one) => `The vault also lends through ${one}, where no cap of a collateral counts.`,
+        ),
+        ...describeUnprotected(state, true).map((clause) => `The command check fails while ${clause}.`),
+      ]),
   };
 }
+
+/** The adapter has had this constant since it reads Morpho's first market adapter. */
+const readsFirstRoutes = async (reader: Plan, adapter: string): Promise<boolean> =>
+  (await orNull(reader.at(V2_ADAPTER, adapter).UNREAD_ROUTE_GAS())) !== null;
 
 /** Raises that the curator submitted before Breakwater lowered the cap: anybody could execute them. */
 async function revocableRaises({ reader, common }: Vault, address: string, eventsOf: EventsOf) {

@@ -14,6 +14,9 @@ export type Replacement = Pick<RecordedReplacement, "installer" | "replaced">;
 export const HOOKS: readonly string[] = ["PauseGuardian", "CollateralSteward", "TrailingCaps"];
 export const LEDGERS: readonly string[] = ["SkillLedger", "ShadowLedger"];
 
+/** A loss feed hands nothing over. Its successor stands once it is created, and the list of markets then changes as usual. */
+export const isLossFeed = (id: string): boolean => /LossFeed\d*$/.test(id);
+
 /** The contracts whose addresses nodes know. */
 const ANNOUNCED = [...HOOKS, ...LEDGERS, "Deleverager"];
 
@@ -58,6 +61,8 @@ async function isExecuted(
   known: KnownContracts,
 ): Promise<boolean> {
   for (const [id, address] of Object.entries(replaced)) {
+    if (isLossFeed(id))
+      return (await reader.provider.getCode(contracts[id]?.address ?? ZeroAddress)) !== "0x";
     if (!ANNOUNCED.includes(id)) continue;
 
     const authority = LEDGERS.includes(id) ? known["Committee"]?.address : address;

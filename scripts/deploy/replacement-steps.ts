@@ -6,7 +6,7 @@ import { hashOf } from "./check-roles.ts";
 import { addressOf, callOf, openSteps, stepOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import { listReserves } from "./price-records.ts";
-import { HOOKS, LEDGERS, readSuccessor } from "./replaced.ts";
+import { HOOKS, LEDGERS, isLossFeed, readSuccessor } from "./replaced.ts";
 import type { Replacement } from "./replaced.ts";
 import { findAdapter } from "./replacements.ts";
 import type { PlannedDeployment } from "./replacements.ts";
@@ -227,6 +227,7 @@ export async function listTakeover(
   replacing: Replacing,
   replacement: Replacement,
 ): Promise<readonly Step[]> {
+  if (Object.keys(replacement.replaced).some(isLossFeed)) return [];
   if ("Deleverager" in replacement.replaced)
     return openSteps([await planDeleveragerTakeover(replacing.plan, replacement)]);
   if ("SkillLedger" in replacement.replaced) return openSteps(listLedgerTakeover(replacing, replacement));

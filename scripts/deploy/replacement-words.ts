@@ -1,5 +1,6 @@
 // What voters and deployers read of a replacement.
 import type { Plan } from "./plan.ts";
+import { isLossFeed } from "./replaced.ts";
 import type { Replacement } from "./replaced.ts";
 import { findAddress } from "./replacement-steps.ts";
 
@@ -26,10 +27,23 @@ const DELEVERAGER = {
     "price record that the command `check` prints with the market.",
 };
 
+const LOSS_FEED = {
+  name: "loss feed",
+  effect:
+    "The new feed starts at 1, and knows no earlier loss. Once all replacements are complete, deploy proposes the list of " +
+    "markets that names it. The old feed counts until then.",
+};
+
+function chooseWords(ids: readonly string[]) {
+  if (ids.some(isLossFeed)) return LOSS_FEED;
+  if (ids.includes("Deleverager")) return DELEVERAGER;
+
+  return ids.includes("SkillLedger") ? LEDGERS : HOOKS;
+}
+
 /** `description` is Markdown whose first line is the title. */
 export function describeReplacement(plan: Plan, { replaced }: Replacement) {
-  const { name, effect } =
-    "Deleverager" in replaced ? DELEVERAGER : "SkillLedger" in replaced ? LEDGERS : HOOKS;
+  const { name, effect } = chooseWords(Object.keys(replaced));
   const title = `Replace Breakwater's ${name}`;
   const lines = Object.entries(replaced).map(
     ([id, address]) => `- ${id}: ${findAddress(plan, id)} replaces ${address}.`,

@@ -5,7 +5,7 @@ import type { AnyBreakwater } from "./breakwater-plan.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan, RenewedContract } from "./plan.ts";
-import { HOOKS, LEDGERS, compileSuccessors, findVariant } from "./replaced.ts";
+import { HOOKS, LEDGERS, compileSuccessors, findVariant, isLossFeed } from "./replaced.ts";
 import type { KnownContracts, Replacement, StandingContracts } from "./replaced.ts";
 
 export interface PlannedDeployment {
@@ -117,12 +117,13 @@ export async function listReplacements(
   const others = [LEDGERS, deleverager === null ? [] : ["Deleverager"]].filter((ids) =>
     ids.some((id) => named.includes(id)),
   );
-  const groups = [hooks, ...others].filter((ids) => ids.length > 0);
+  const feeds = standing.plan.contracts.filter(({ id }) => isLossFeed(id) && named.includes(id));
+  const groups = [hooks, ...others, ...feeds.map(({ id }) => [id])].filter((ids) => ids.length > 0);
 
   const kept = named.find((id) => !groups.flat().includes(id));
   if (kept !== undefined)
     throw new ParametersError(
-      `"replaces" names the ${kept}, but deploy replaces only the hooks, adapters, ledgers, canceller and deleverager that the file asks for: remove that address.`,
+      `"replaces" names the ${kept}, but deploy replaces only the hooks, adapters, ledgers, loss feeds, canceller and deleverager that the file asks for: remove that address.`,
     );
 
   return groups.map((ids) => ({

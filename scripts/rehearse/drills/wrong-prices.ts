@@ -6,6 +6,7 @@ import type { OpenDeployment } from "../../deploy/open.ts";
 import { FREEZE, readRung } from "../../fork/freeze.ts";
 import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
+import { openLender } from "../lenders/tester.ts";
 import { NO_POOL, NO_READER } from "../stage.ts";
 import { notRun } from "../types.ts";
 import type { Findings } from "../types.ts";
@@ -140,6 +141,17 @@ function describeLoan({ collateralUsd, borrowableUsd }: Trial): string {
 
 const toRow = (trial: Trial): readonly string[] => [trial.symbol, describeFreeze(trial), describeLoan(trial)];
 
+/** No trial can measure this, and it is a failure even if no asset can be tried. */
+async function listUnprotected(system: System): Promise<readonly string[]> {
+  const lender = await openLender(system);
+
+  return lender !== null && "hasUnknownMarkets" in lender && lender.hasUnknownMarkets
+    ? [
+        "The vault has money behind a route that cannot be read, which no freeze protects: let an allocator take it out.",
+      ]
+    : [];
+}
+
 async function runFault(system: System, fault: Fault): Promise<Findings> {
   const { deployment, market, pool } = system;
   if (deployment === null) return notRun(NO_POOL);
@@ -167,6 +179,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
     summary:
       trials.length === 0 ? "No asset with a guardian's policy can be moved." : summarise(trials, fault),
     failures: [
+      ...(await listUnprotected(system)),
       ...trials.flatMap(describeFailures),
       ...trials.flatMap(({ symbol, isBlind }) =>
         isBlind && hasNamedReferences(deployment, symbol)

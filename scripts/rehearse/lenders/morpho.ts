@@ -47,7 +47,7 @@ async function readExposed(fork: Fork, address: Hex, id: Hex): Promise<bigint> {
   let supplied = 0n;
   for (const lender of markets.find((market) => market.id === id)?.lenders ?? []) {
     const position = await fork.view(blue.position(id, lender.address));
-    const assets = toAssets(position.lentShares, lentAssets, lentShares);
+    const assets = toAssets(lender.countedShares ?? position.lentShares, lentAssets, lentShares);
     supplied += BigInt(Math.floor(lender.part * Number(assets)));
   }
 

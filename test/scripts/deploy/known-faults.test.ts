@@ -20,6 +20,21 @@ describe("the known faults of a released contract", () => {
     for (const release of ["0.7.0", "0.10.0"]) expect(describeRelease("PauseGuardian", release)).to.equal("");
   });
 
+  for (const name of [
+    "MorphoVaultV2Adapter",
+    "SuccessorVaultV2Adapter",
+    "MorphoVaultV2LossFeed",
+    "MetaMorphoLossFeed",
+    "VenusPauseAdapter",
+    "CometV3CollateralAdapter",
+    "CometV3PauseAdapter",
+    "CometV3SharedPauseAdapter",
+  ])
+    it(`end with 0.8.0 for ${name}`, () => {
+      expect(describeRelease(name, "0.8.0")).to.contain("FAULT").and.contain('"replaces"');
+      expect(describeRelease(name, "0.9.0")).to.equal("");
+    });
+
   it("come without a command that would refuse", () => {
     expect(describeRelease("PauseGuardian", "0.3.0")).to.contain("CHANGELOG.md").and.not.contain("replaces");
   });

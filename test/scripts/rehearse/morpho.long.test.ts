@@ -7,6 +7,7 @@ import type { ReplayFeed } from "../../../types/ethers-contracts/index.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import type { MetaMorphoVault } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
+import { addUnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
 import { deployFeed, nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
 
@@ -147,6 +148,7 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
     await vault.addRoute(vault.toV1);
     await vault.v1.deposit(300_000n * USDC);
     for (const to of [vault.steth, vault.link, "v1"] as const) await vault.lend(to, 300_000n * USDC);
+    await vault.lendThroughFirst(vault.steth, 100_000n * USDC);
     await vault.vault.setCurator(vault.allocator);
     await addOtherUsers(vault.v1);
 
@@ -159,6 +161,19 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
       changed: ["the cap of wstETH", "the cap of LINK", `the cap of the route ${vault.toV1.toLowerCase()}`],
     });
     expect(drills.values.notes?.join()).to.contain("wait 24 hours");
+  });
+
+  it("fails on a VaultV2 with money behind a route that cannot be read", async () => {
+    const prices = await deployPrices();
+    const vault = await deployVaultV2(connection, prices.oracles);
+    await vault.lend(vault.steth, 300_000n * USDC);
+    await addUnreadRoute(connection, vault, "is of an unknown kind");
+    await addOtherUsers(vault.v1);
+
+    const { code, failures } = await rehearse(vault.address, prices, ["tripled-price"]);
+
+    expect(code).to.equal(1);
+    expect(failures.join()).to.contain("a route that cannot be read");
   });
 
   it("fails on a small MetaMorpho vault without an idle market, and names an oracle that reads no feed", async () => {
