@@ -12,6 +12,7 @@ import type { DaoKind } from "../fixtures/anExistingDao.ts";
 import { encodeSeating, listGateCalls } from "../fixtures/deployCanceller.ts";
 import { withHash } from "../fixtures/deployGovernance.ts";
 import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
+import { useCodeOf } from "../fixtures/replacing.ts";
 
 const AS_RELEASED = ["--import", `file://${join(import.meta.dirname, "../fixtures/releasedCode.ts")}?0.7.0`];
 
@@ -67,6 +68,32 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
       expect((await (await readCanceller()).riskLimits()).quorumBps).to.equal(400_00);
       await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
     });
+
+  it("recognises a gate of 0.8.0 in check, review and replaces, whatever has changed since", async () => {
+    const { dao, old, enact, replace } = await setUp(
+      { version: "venus", clock: "blocks" },
+      useCodeOf("0.8.0"),
+    );
+    expect(await gate.check()).to.match(GREEN);
+    expect(await gate.deploy("deployer")).to.contain("Nothing is left");
+
+    replace();
+    await gate.deploy("deployer");
+    gate.write("retire.json", {
+      targets: [old.target],
+      values: ["0"],
+      calldatas: [old.interface.encodeFunctionData("retire")],
+      description: "# Retire the old canceller",
+    });
+    const governor = await dao.governor.getAddress();
+    expect(await gate.run("review", "retire.json", "--governor", governor)).to.contain(
+      "it keeps gating earlier proposals",
+    );
+
+    await enact();
+    expect(await gate.check()).to.match(GREEN);
+    expect(gate.addressOf("SeatCanceller")).not.to.equal(old.target);
+  });
 
   it("lets the chain decide which canceller stands, whichever replacement is written, withdrawn or passed", async () => {
     const { connection, dao, old } = await setUp({ version: "5", clock: "seconds" });

@@ -11,6 +11,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     everywhere: "Names of parameters and returned values in an interface: nothing is computed there.",
   },
   assembly: {
+    "MorphoRoutes._ask": "Copies no more of a route's answer than was asked for.",
     "Compiled._create": "Solidity cannot deploy code that was read from a file. It runs only in tests.",
     "GovernorRehearsal._stopIfStatic": "Reverts with bytes that it has just put together.",
     "CompoundV2Market.tryRead":
@@ -88,7 +89,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "MorphoVaultV2Adapter.revokeRaise": "A cap that was never lowered has time zero, which no block has.",
     "MorphoVaultV2LossFeed._lenderOf":
       "Avoids dividing by the supply of an empty vault; a gift of shares counts as what it is.",
-    "LossFeed._lasting": "Asks whether the pool was used in this very block.",
+    "LossFeed._lasting, MetaMorphoLossFeed._lossOf": "Asks whether the pool was used in this very block.",
     "CoverPool.cancelExit, CoverPool.requestExit":
       "Nothing requested, nothing locked: a number that only its owner's own calls move.",
     "GovernorRiskGate.fixRisk": "Tells a clock of seconds from one of blocks; no funds enter.",
@@ -146,7 +147,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "`ITimelockGovernor` lists what the canceller reads of any OpenZeppelin governor, so ours has it too.",
   },
   "dead-code": {
-    "MorphoVaultV2LossFeed._ownShares": "An override, which `MetaMorphoLossFeed._lossOf` calls.",
+    "MorphoVaultV2LossFeed._ownShares, MorphoVaultV2LossFeed._takeAbandoned, MorphoVaultV2LossFeed._readStake":
+      "`MetaMorphoLossFeed._lossOf` reaches them through overrides.",
     "RiskGatedGovernor._quorumVotes, RiskGatedGovernor._quorumReached":
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
@@ -182,7 +184,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "SafePauseAdapter._isPaused": "Each approved call is tried once, when the adapter is deployed.",
     "PoolLossFeed._writtenOff, PoolLossFeed._owed, PoolLossFeed._value, CometLossFeed._takeStock, CometLossFeed._rebook, MetaMorphoLossFeed._lossOf, MetaMorphoLossFeed._ownShares":
       "A loss may lie in any reserve, collateral or market, so that each is asked; the protocol bounds how many there are.",
-    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._close, MorphoVaultV2Adapter._placesOf, MorphoVaultV2Adapter._leadsTo, MorphoVaultV2Adapter.isLendingStopped":
+    "MorphoVaultV2LossFeed._takeStock, MorphoVaultV2LossFeed._lentTo, MorphoVaultV2LossFeed._lenderOf, MorphoVaultV2Adapter.rungOf, MorphoVaultV2Adapter._close, MorphoVaultV2Adapter._placesOf, MorphoVaultV2Adapter.isLendingStopped":
       "Each route of the vault is asked. The curator, who is trusted with them, adds routes through a timelock.",
     "MetaMorphoVaultAdapter._withdrawFrom":
       "A vault has at most 30 markets, and a failure here stops no freeze (M3).",
@@ -193,8 +195,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "SuccessorCaps.takeOver, SuccessorDeleverager.takeOver, SuccessorGuardian.takeOver":
       "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which call nobody back.",
     "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
-    "MetaMorphoLossFeed._lossOf":
-      "Adding up interest, Morpho Blue calls its own rate models and nobody else.",
     "PauseGuardian.setPolicy":
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
@@ -234,8 +234,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Called for its reverts: a market or an asset that is not listed.",
     "CometLossFeed._takeStock, MetaMorphoLossFeed._lossOf":
       "Of a market's totals those are read from which a loss follows.",
-    "MetaMorphoLossFeed._ownShares, MorphoVaultV2LossFeed._ownShares":
-      "A vault only lends: its debt and collateral are not asked for.",
+    "MetaMorphoLossFeed._ownShares, MorphoVaultV2LossFeed._readStake, MorphoVaultV2Adapter._heldIn":
+      "A vault only lends: debts, collateral and caps are not asked for.",
     "MetaMorphoVaultAdapter._heldIn, MetaMorphoVaultAdapter._withdrawFrom, WithdrawingFreeze._accrue":
       "Of a position, a market and its configuration those members are read from which a withdrawal follows.",
     "PauseGuardian.preview": "Whether the latest round would count is not asked: only what would come of it.",
@@ -298,8 +298,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "GovernorRehearsal.rehearse": "A step that fails is part of the result.",
     "CompoundV2PauseAdapter._send": "A refusal may revert or return a code, so the switch is read back.",
     "CompoundV2Interest._follows": "Asks whether a market has the getter.",
-    "MorphoRoutes._ask":
-      "A route of another kind lacks the getter, and reverts; an answer that is not one word counts as none.",
     "SafePauseAdapter._isPaused":
       "Asks whatever the Safe's owners named, by their own calldata; an answer that is not one word is refused.",
     "CometMarket.tryFlags":
@@ -314,7 +312,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "GovernorRehearsal.fallback": "It calls its own `touch`, which only emits an event.",
     "TrailingCaps.updateOne":
       "The borrow cap is noted after the supply cap was written; `update` is non-reentrant, and only this contract calls here.",
-    "MetaMorphoLossFeed._takeStock":
+    "MetaMorphoLossFeed._takeStock, MetaMorphoLossFeed._lossOf":
       "Adding up interest, Morpho Blue calls its own rate models and nobody else.",
     "TreasuryRebalancer.moveOne":
       "What the vaults did is what is written; every entry point is non-reentrant, and only the DAO's roles move edges.",
