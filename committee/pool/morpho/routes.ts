@@ -7,6 +7,8 @@ import { blueAbi, routeAbi, vaultAbi } from "./abi.ts";
 
 /** The adapter reads no longer list. */
 const MOST_MARKETS = 100n;
+/** Most markets that a MetaMorpho vault may have (its ConstantsLib). */
+const LONGEST_QUEUE = 30;
 const PARAMS = ["address", "address", "address", "address", "uint256"];
 
 /** What a contract answers; null if it lacks the function. */
@@ -47,21 +49,23 @@ async function readList<Item>(ask: Ask, itemAt: (place: number) => View<Item>, c
 /** Null for a contract that is no MetaMorpho vault. */
 export async function readQueue(address: Hex, ask: Ask): Promise<Route | null> {
   const vault = vaultAbi.at(address);
-  const [morpho, count] = await Promise.all([ask(vault.MORPHO()), ask(vault.withdrawQueueLength())]);
+  const morpho = await ask(vault.MORPHO());
   if (morpho === null) return null;
 
-  const ids = await readList(ask, vault.withdrawQueue, count);
-  return ids && { address, kind: "queue", morpho, ids, lender: { address, part: 1 } };
+  const places = Array.from({ length: LONGEST_QUEUE }, (_, place) => ask(vault.withdrawQueue(place)));
+  const ids = (await Promise.all(places)).filter((id) => id !== null);
+  return { address, kind: "queue", morpho, ids, lender: { address, part: 1 } };
 }
 
 async function readInner(address: Hex, inner: Hex, ask: Ask): Promise<Route | null> {
   const shares = tokenAbi.at(inner);
-  const [queue, held, all] = await Promise.all([
+  const [queue, count, held, all] = await Promise.all([
     readQueue(inner, ask),
+    ask(vaultAbi.at(inner).withdrawQueueLength()),
     ask(shares.balanceOf(address)),
     ask(shares.totalSupply()),
   ]);
-  if (queue === null || held === null || all === null) return null;
+  if (queue === null || count !== BigInt(queue.ids.length) || held === null || all === null) return null;
 
   return {
     ...queue,

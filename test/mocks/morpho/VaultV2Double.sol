@@ -11,7 +11,7 @@ import {RouteDouble} from "./RouteDouble.sol";
 /// function's timelock; curator and sentinels lower caps and revoke calls at once; allocators lend through routes, within the
 /// caps of every id that a route names; deposits go to one route, if one is set; allocators and sentinels take money back.
 ///
-/// Left out: shares, fees, gates, withdrawals, and relative caps other than none and all.
+/// Left out: shares, fees, gates, and relative caps other than none and all.
 contract VaultV2Double {
     error AbsoluteCapExceeded();
     error AbsoluteCapNotDecreasing();
@@ -124,6 +124,13 @@ contract VaultV2Double {
     function deposit(uint256 assets, address) external {
         asset.transferFrom(msg.sender, address(this), assets);
         if (_depositRoute != address(0)) _lend(_depositRoute, _depositData, assets);
+    }
+
+    /// @notice Pays from what lies idle, and then from the route that takes deposits.
+    function withdraw(uint256 assets, address receiver, address) external {
+        uint256 idle = asset.balanceOf(address(this));
+        if (assets > idle) _book(RouteDouble(_depositRoute), _depositData, -int256(assets - idle));
+        asset.transfer(receiver, assets);
     }
 
     function allocate(address route, bytes calldata data, uint256 assets) external onlyIf(isAllocator[msg.sender]) {

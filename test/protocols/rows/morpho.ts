@@ -10,7 +10,7 @@ import type { Collateral, Pool, Row } from "../row.ts";
 const dollars = (usd: number): bigint => toUnits(usd, 6);
 
 /** Morpho Blue's markets of wstETH and LINK, as their borrowers call them. */
-function openMarkets(world: MetaMorphoVault): Pool["collaterals"] {
+function openMarkets(world: MetaMorphoVault, routes: readonly string[] = []): Pool["collaterals"] {
   const { morpho, usdc, deployer, steth, link } = world;
 
   function openMarket(market: typeof steth, price: number, capUsd: number): Collateral {
@@ -38,6 +38,7 @@ function openMarkets(world: MetaMorphoVault): Pool["collaterals"] {
         MARKET: [params],
         CAP: [dollars(capUsd)],
         MARKETS: [[steth.id, link.id]],
+        ROUTE: routes,
         ROUTE_CAP: [2n ** 128n - 1n],
       },
     };
@@ -113,7 +114,7 @@ export const openVaultV2: Row<VaultV2> = async (connection) => {
     world,
     address,
     owner: world.dao,
-    collaterals: openMarkets(world.v1),
+    collaterals: openMarkets(world.v1, [world.toV1]),
     hasSharedLoans: false,
     async addAdapters(steward, guardian) {
       const adapter = await connection.ethers.deployContract("MorphoVaultV2Adapter", [
