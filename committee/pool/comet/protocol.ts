@@ -13,6 +13,7 @@ import { describeActivation, flagsAbi, listBits } from "./fine-pauses.ts";
 import { openComet } from "./loans.ts";
 import { findCometTerms } from "./probes.ts";
 import { readCometUsage } from "./usage.ts";
+import { readAbsorbedShortfall, readUncovered } from "./write-offs.ts";
 
 export const comet: Protocol = {
   words: {
@@ -55,6 +56,7 @@ export const comet: Protocol = {
   healthOf: (pool, borrower) =>
     mapView(cometAbi.at(pool).isLiquidatable(borrower), (isDue) => ({ isDue, health: null })),
   findTerms: findCometTerms,
+  readSettledLoss: readAbsorbedShortfall,
   readUsage: readCometUsage,
   controls: cometControls,
 };
@@ -85,6 +87,7 @@ async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {
 
   return {
     lent,
+    writeOffs: await readUncovered(pool, at),
     assets,
     notBefore: Date.UTC(2022, 6) / 1_000,
     liftOf(asset) {

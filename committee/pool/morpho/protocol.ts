@@ -10,8 +10,10 @@ import { readCapped } from "./caps.ts";
 import { morphoControls } from "./controls.ts";
 import { describeLiftings } from "./lifting.ts";
 import { bonusOf, openVault } from "./loans.ts";
+import { readLostAssets } from "./lost-assets.ts";
 import { readVaultUsage } from "./usage.ts";
 import { readVault } from "./vault.ts";
+import { readVaultLoss } from "./write-offs.ts";
 
 export const morpho: Protocol = {
   words: { title: "Morpho vault", stops: {} },
@@ -24,6 +26,7 @@ export const morpho: Protocol = {
   countsInUsd: false,
   // Nobody can stop a market of Morpho Blue.
   stopOf: () => Promise.resolve("none"),
+  readSettledLoss: readVaultLoss,
   readUsage: readVaultUsage,
   controls: morphoControls,
 };
@@ -64,6 +67,7 @@ async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promis
         (route) => `The vault ${vault} lends through ${route}, whose collaterals are unknown.`,
       ),
     ],
+    writeOffs: await readLostAssets(found, at),
     root: found.morpho === NOBODY ? vault : found.morpho,
     notBefore: Date.UTC(2023, 10) / 1_000,
     ...describeLiftings(vault, found),

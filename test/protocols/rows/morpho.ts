@@ -10,7 +10,7 @@ import type { Collateral, Pool, Row } from "../row.ts";
 const dollars = (usd: number): bigint => toUnits(usd, 6);
 
 /** Morpho Blue's markets of wstETH and LINK, as their borrowers call them. */
-function openMarkets(world: MetaMorphoVault): Pool["collaterals"] {
+function openMarkets(world: MetaMorphoVault, routes: readonly string[] = []): Pool["collaterals"] {
   const { morpho, usdc, deployer, steth, link } = world;
 
   function openMarket(market: typeof steth, price: number, capUsd: number): Collateral {
@@ -38,6 +38,7 @@ function openMarkets(world: MetaMorphoVault): Pool["collaterals"] {
         MARKET: [params],
         CAP: [dollars(capUsd)],
         MARKETS: [[steth.id, link.id]],
+        ROUTE: routes,
         ROUTE_CAP: [2n ** 128n - 1n],
       },
     };
@@ -97,14 +98,15 @@ export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
   };
 };
 
-/** A double of the vault on Morpho Blue's own code. It lends against wstETH directly, and through a MetaMorpho vault. */
+/** A double of the vault on Morpho Blue's own code. It lends against wstETH through both market adapters and a MetaMorpho vault. */
 export const openVaultV2: Row<VaultV2> = async (connection) => {
   const world = await deployVaultV2(connection);
   const { vault, address, steth, link, capOf } = world;
   const routeId = keccak256(AbiCoder.defaultAbiCoder().encode(["string", "address"], ["this", world.toV1]));
 
   await world.addRoute(world.toV1);
-  await world.lend(steth, dollars(0.5 * LENT_USD));
+  await world.lend(steth, dollars(0.3 * LENT_USD));
+  await world.lendThroughFirst(steth, dollars(0.2 * LENT_USD));
   await world.lend("v1", dollars(0.2 * LENT_USD));
   await world.lend(link, dollars(0.3 * LENT_USD));
 
@@ -112,7 +114,7 @@ export const openVaultV2: Row<VaultV2> = async (connection) => {
     world,
     address,
     owner: world.dao,
-    collaterals: openMarkets(world.v1),
+    collaterals: openMarkets(world.v1, [world.toV1]),
     hasSharedLoans: false,
     async addAdapters(steward, guardian) {
       const adapter = await connection.ethers.deployContract("MorphoVaultV2Adapter", [
