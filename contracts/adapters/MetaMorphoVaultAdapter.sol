@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ICollateralAdapter, Parameter, UNLIMITED} from "../interfaces/ICollateralAdapter.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
@@ -21,8 +22,8 @@ import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 /// curator, obeys one steward and one guardian, keeps no state. One contract for all of it, since a vault has one curator.
 ///
 /// Morpho's meanings
-/// - The target is the vault, the asset a market's collateral, whose score this is. Which market that is, is fixed when the
-///   adapter is deployed: any other market of the vault, a second one of the same collateral too, stays its owner's.
+/// - The target is the vault, the asset a market's collateral, whose score this is. The steward moves the cap of one market,
+///   which is fixed when the adapter is deployed. A freeze closes every market of that collateral in the withdraw queue.
 /// - One LLTV is both LTV and liquidation threshold, and immutable. What a vault can move is how much it lends against the
 ///   collateral: the supply cap, in base units of the vault's asset.
 /// - H5: a cap of 0 allows nothing, and none is unlimited. The steward never writes 0: that is the guardian's rung.
@@ -154,13 +155,16 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
         return IMetaMorphoSupplyQueue(address(vault)).supplyQueueLength() == 0 ? Rung.Freeze : Rung.None;
     }
 
-    /// @dev Not while a raise waits: anyone may accept it. Nor in a market that the vault has dropped: the vault may lend
-    /// against the same collateral in another.
+    /// @dev Not while a raise waits: anyone may accept it. Nor once the vault has dropped all of the collateral's markets.
     function isLendingStopped(address target, address asset) public view override returns (bool) {
-        bytes32 marketId = marketOf(target, asset);
-        (uint184 cap, bool enabled, ) = vault.config(marketId);
-        (, uint64 validAt) = vault.pendingCap(marketId);
-        return enabled && cap == 0 && validAt == 0;
+        // An open market is the usual case, and saves reading the queue.
+        if (!_isClosed(marketOf(target, asset))) return false;
+
+        bytes32[] memory marketIds = _listMarkets(asset);
+        for (uint256 i = 0; i < marketIds.length; ++i) {
+            if (!_isClosed(marketIds[i])) return false;
+        }
+        return marketIds.length > 0;
     }
 
     /// @notice The Morpho market of a collateral. Reverts for another vault, and for a collateral that was not named.
@@ -170,7 +174,12 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
     }
 
     function _close(address target, address asset) internal override {
+        // The named market may be outside the queue, with a raise that waits.
         _lower(marketOf(target, asset), 0);
+
+        bytes32[] memory marketIds = _listMarkets(asset);
+        for (uint256 i = 0; i < marketIds.length; ++i) _lower(marketIds[i], 0);
+
         IMetaMorphoDeposits(address(vault)).setSupplyQueue(new bytes32[](0));
     }
 
@@ -196,8 +205,27 @@ contract MetaMorphoVaultAdapter is ICollateralAdapter, WithdrawingFreeze {
     }
 
     function _placesOf(address target, address asset) internal view override returns (Place[] memory places) {
-        places = new Place[](1);
-        places[0] = Place(target, marketOf(target, asset));
+        bytes32[] memory marketIds = _listMarkets(asset);
+
+        places = new Place[](marketIds.length);
+        for (uint256 i = 0; i < marketIds.length; ++i) places[i] = Place(target, marketIds[i]);
+    }
+
+    function _listMarkets(address asset) private view returns (bytes32[] memory) {
+        (IMorphoDebt morpho, bytes32[] memory queue) = MorphoRoutes.queueOf(IMetaMorphoQueue(address(vault)));
+
+        uint256 count = 0;
+        for (uint256 i = 0; i < queue.length; ++i) {
+            if (morpho.idToMarketParams(queue[i]).collateralToken == asset) queue[count++] = queue[i];
+        }
+        return Arrays.slice(queue, 0, count);
+    }
+
+    function _isClosed(bytes32 marketId) private view returns (bool) {
+        (uint184 cap, , ) = vault.config(marketId);
+        (, uint64 validAt) = vault.pendingCap(marketId);
+
+        return cap == 0 && validAt == 0;
     }
 
     /// @dev The vault refuses a submission while a raise is pending, and one that changes nothing.

@@ -42,6 +42,7 @@ const FAULTS: readonly (readonly [contracts: RegExp, lastRelease: string, fault:
     "misses burnt shares, removed routes and all behind Morpho's first market adapter",
   ],
   [/Morpho.*LossFeed$/, "0.8.0", "misses the loss when a MetaMorpho vault removes a market by force"],
+  [/^MetaMorpho(Vault)?Adapter$/, "0.8.0", "leaves a second market of the collateral open in a freeze"],
   [/^VenusPauseAdapter$/, "0.8.0", "lets a frozen collateral back withdrawals of sound collateral"],
   [/^CometV3CollateralAdapter$/, "0.8.0", "can install new code with a cut if the factory's version changes"],
   [

@@ -139,7 +139,12 @@ export async function onMetaMorpho(
         "A freeze closes the whole MetaMorpho vault to deposits, but its shareholders can still use an overpriced feed: docs/hooks.md says what else to do.",
         ...state.markets
           .filter(({ id }) => !Object.values(ids).includes(id))
-          .map(({ id }) => `The vault may also lend to the market ${id}, which no policy reaches.`),
+          .map(({ id, collateral }) => {
+            const isGuarded = Object.keys(reviewed.parameters.guardian).some(
+              (symbol) => reviewed.tokens[symbol]?.toLowerCase() === collateral,
+            );
+            return `The vault may also lend to the market ${id}, which ${isGuarded ? "only a freeze" : "no policy"} reaches.`;
+          }),
       ]),
   };
 }

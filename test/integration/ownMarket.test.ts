@@ -199,13 +199,12 @@ describe("A market of one's own, with an adapter of one's own", () => {
     await steward.tighten([id]);
     expect((await lender.termsOf(asset)).ltvBps).to.be.within(78_00n, 79_50n);
 
-    const steered = (await lender.termsOf(asset)).ltvBps;
     for (let round = 0; round < 3; ++round) {
       await report(90_00);
       await guardian.trigger([id]);
     }
     expect((await lender.termsOf(asset)).frozen).to.equal(true);
-    expect((await lender.termsOf(asset)).ltvBps).to.equal(steered);
+    expect((await lender.termsOf(asset)).ltvBps).to.equal(0n);
   });
 
   it("leaves the deployer no role but a proposer's", async () => {

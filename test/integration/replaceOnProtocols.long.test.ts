@@ -41,6 +41,21 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
 
     const replaced = await complete();
     const guardian = await ethers.getContractAt("PauseGuardian", readAddress("PauseGuardian"));
+
+    // On Venus, the former freeze still stops all borrowing. It lacks the factor of 0, which the new adapter then sets.
+    if (replaced.includes("VenusPauseAdapter")) {
+      const mended = await ethers.getContractAt(
+        "VenusPauseAdapter",
+        readAddress("VenusPauseAdapter"),
+        await actAs("PauseGuardian"),
+      );
+      expect([await mended.rungOf(target, asset), await mended.isFreezeUndone(target, asset)]).to.deep.equal([
+        RUNG.borrowOff,
+        true,
+      ]);
+      await mended.raise(target, asset, RUNG.freeze);
+    }
+
     expect((await guardian.preview(marketId)).current).to.equal(RUNG.freeze);
     expect((await former.stateOf(marketId)).enabled).to.equal(false);
 
@@ -219,7 +234,11 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
       },
     });
 
-    const { replaced, titles, formerPauser } = await replace("0.8.0", "PauseGuardian", "CollateralSteward");
+    const { replaced, titles, formerPauser } = await replace(
+      "0.8.0",
+      "VenusPauseAdapter",
+      "CollateralSteward",
+    );
     expect(replaced).to.include.members(["TrailingCaps", "VenusCapAdapter"]);
     expect(titles).to.contain(`Revoke the permission for setMintCap(uint256) from ${formerPauser}`);
   });

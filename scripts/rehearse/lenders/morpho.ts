@@ -24,7 +24,7 @@ const VIRTUAL_ASSETS = 1n;
 const VIRTUAL_SHARES = 1_000_000n;
 
 const REMEDIES = {
-  1: "A freeze withdraws only from the market that the parameters name, and only into an idle market: give the vault one with a cap larger than the vault.",
+  1: "A freeze withdraws only into an idle market: give the vault one with a cap larger than the vault.",
   2: "The freeze's withdrawal failed or ran out of gas, so somebody must call the adapter's withdrawIdle.",
 };
 

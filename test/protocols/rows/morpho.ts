@@ -1,17 +1,24 @@
 import { AbiCoder, keccak256 } from "ethers";
-import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
+import { deployMetaMorpho, marketIdOf } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import type { MetaMorphoVault } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import type { VaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { vaultConfiguration } from "../../fixtures/adapters/metaMorphoWorld.ts";
 import { LENT_USD, fund, toUnits } from "../row.ts";
-import type { Collateral, Pool, Row } from "../row.ts";
+import type { Collateral, Pool, Row, UserCall } from "../row.ts";
 
 const dollars = (usd: number): bigint => toUnits(usd, 6);
 
 /** Morpho Blue's markets of wstETH and LINK, as their borrowers call them. */
 function openMarkets(world: MetaMorphoVault, routes: readonly string[] = []): Pool["collaterals"] {
   const { morpho, usdc, deployer, steth, link } = world;
+
+  async function listOpenMarkets(): Promise<string[]> {
+    const open: string[] = [];
+    for (const { id } of [steth, link]) if ((await world.vault.config(id)).cap > 0n) open.push(id);
+
+    return open;
+  }
 
   function openMarket(market: typeof steth, price: number, capUsd: number): Collateral {
     const { params, token, oracle } = market;
@@ -37,7 +44,7 @@ function openMarkets(world: MetaMorphoVault, routes: readonly string[] = []): Po
       blanks: {
         MARKET: [params],
         CAP: [dollars(capUsd)],
-        MARKETS: [[steth.id, link.id]],
+        MARKETS: [listOpenMarkets],
         ROUTE: routes,
         ROUTE_CAP: [2n ** 128n - 1n],
       },
@@ -47,15 +54,33 @@ function openMarkets(world: MetaMorphoVault, routes: readonly string[] = []): Po
   return [openMarket(steth, 210, 1_000_000), openMarket(link, 4, 400_000)];
 }
 
-/** A double of the vault, with an idle market, on Morpho Blue's own code. */
+/** A double of the vault, with an idle market and two markets of wstETH, on Morpho Blue's own code. */
 export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
   const world = await deployMetaMorpho(connection);
   const { vault, address, morpho, usdc, steth, link, deployer } = world;
-  const collaterals = openMarkets(world);
+  const twin = { ...steth.params, lltv: link.params.lltv };
+  const [first, second] = openMarkets(world);
 
+  /** Pledges new collateral in the second market, and borrows twice its worth. */
+  const borrowFromTwin: UserCall = async (account, usd) => {
+    const amount = toUnits(usd / first.usd, 18);
+
+    await fund(steth.token, account, amount, morpho);
+    await morpho.connect(account).supplyCollateral(twin, amount, account, "0x");
+    await morpho.connect(account).borrow(twin, dollars(2 * usd), 0, account, account);
+  };
+  const blanks = { ...first.blanks, MARKET: [steth.params, twin] };
+  const collaterals = [{ ...first, otherExits: [borrowFromTwin], blanks }, second] as const;
+
+  await morpho.createMarket(twin);
+  await vault.submitCap(twin, dollars(LENT_USD));
   await world.addIdleMarket(dollars(10 * LENT_USD));
+  await vault.acceptCap(twin);
+
+  await vault.setSupplyQueue([marketIdOf(twin)]);
+  await world.deposit(dollars(0.1 * LENT_USD));
   await vault.setSupplyQueue([link.id, steth.id]);
-  await world.deposit(dollars(LENT_USD));
+  await world.deposit(dollars(0.9 * LENT_USD));
   await vault.setSupplyQueue([steth.id, link.id]);
 
   return {
@@ -94,7 +119,7 @@ export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
     },
     governed: [vault],
     handOver: null,
-    readSettings: () => vaultConfiguration(world),
+    readSettings: async () => [await vaultConfiguration(world), (await vault.config(marketIdOf(twin))).cap],
   };
 };
 
