@@ -32,7 +32,7 @@ const leaveDeficit: Way<"aave"> = async ({ pool, tokens }, { connection, collate
 };
 
 const absorbWith =
-  (reservesUsd: number): Way<"comet"> =>
+  (reservesUsd: number): Way<"comet" | "cometNext"> =>
   async ({ comet, base }, { collateral, borrower }) => {
     await base.token.mint(comet, toUnits(reservesUsd, 6));
     const before = dollars(await comet.getReserves());

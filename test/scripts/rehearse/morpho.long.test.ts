@@ -166,7 +166,7 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
   it("fails on a VaultV2 with money behind a route that cannot be read", async () => {
     const prices = await deployPrices();
     const vault = await deployVaultV2(connection, prices.oracles);
-    await vault.lend(vault.steth, 300_000n * USDC);
+    for (const to of [vault.steth, vault.link]) await vault.lend(to, 300_000n * USDC);
     await addUnreadRoute(connection, vault, "is of an unknown kind");
     await addOtherUsers(vault.v1);
 
