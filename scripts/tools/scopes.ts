@@ -113,6 +113,7 @@ export const SCOPES: readonly Scope[] = [
     tests: [
       "contracts/**/{Comet,Compound,Venus,*Morpho,Pausable,*Properties,switchConsequences,vaultWithdrawals}",
       "integration/{hooksOn{Comet,MetaMorpho},pausables}",
+      "protocols/",
     ],
     guarantees: /^(?:M[1-57]|P7)$/,
   },

@@ -110,7 +110,7 @@ async function removeMarket(world: Vault, { connection }: BadLoan): Promise<Figu
   await vault.submitMarketRemoval(steth.params);
   await connection.networkHelpers.time.increase(VAULT_TIMELOCK);
 
-  return abandon(world, () => vault.updateWithdrawQueue("v1" in world ? [1] : [1, 2]));
+  return abandon(world, () => vault.updateWithdrawQueue("v1" in world ? [1] : [1, 2, 3]));
 }
 
 export const WRITE_OFFS: { readonly [Name in RowName]: Readonly<Record<string, Way<Name>>> } = {
