@@ -6,18 +6,23 @@ import type { checkCommand, InputOf } from "./commands.ts";
 import { describeFaults } from "./known-faults.ts";
 import type { KnownFault } from "./known-faults.ts";
 
+type Options = Omit<InputOf<typeof checkCommand>, "allow-unprotected"> & {
+  readonly "allow-unprotected"?: boolean;
+};
+
 const WATCH_MS = 60_000;
 
 const ofRelease = (release: string): string =>
   `, as release ${release} has it: CHANGELOG.md says what is mended since`;
 
 /** Says what differs; with `watch` again and again, but only what changed since. */
-export async function main({ parameters, rpc, from, watch }: InputOf<typeof checkCommand>): Promise<void> {
+export async function main(options: Options): Promise<void> {
+  const { parameters, rpc, from, watch, "allow-unprotected": allowsUnprotected = false } = options;
   const write = (line: string): void => {
     process.stdout.write(`${line}\n`);
   };
   let mark = "";
-  const subject = await openSubject({ file: parameters, url: rpc, from }, (notice) => {
+  const subject = await openSubject({ file: parameters, url: rpc, from, allowsUnprotected }, (notice) => {
     write(`${mark}NOTE  ${notice}`);
   });
   const { findDifferences, hasLoweredValues = false, unscored = null } = subject;

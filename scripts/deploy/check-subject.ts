@@ -10,6 +10,14 @@ import { openDeployment } from "./open.ts";
 import { ParametersError, horizonProblem } from "./parameters.ts";
 import { listRecordNotices } from "./price-records.ts";
 
+interface Asked {
+  readonly file: string;
+  readonly url: string;
+  readonly from?: string | undefined;
+  /** Whether money that no freeze reaches is only a notice. */
+  readonly allowsUnprotected?: boolean;
+}
+
 interface PlannedSubject {
   readonly findDifferences: () => AsyncIterable<Finding>;
   readonly listNotices: () => Promise<readonly string[]>;
@@ -20,7 +28,7 @@ interface PlannedSubject {
 }
 
 /** Reads the file once, and returns what plans it on the chain as that is at the time. */
-function readSubject(file: string, url: string, from: string | undefined) {
+function readSubject({ file, url, from, allowsUnprotected = false }: Asked) {
   if (isGateAlone(file)) {
     const reviewed = readGateParameters(file);
     const plan = async (): Promise<PlannedSubject> => {
@@ -51,10 +59,17 @@ function readSubject(file: string, url: string, from: string | undefined) {
       fromBlock = 0,
       ...deployment
     } = await openDeployment(file, url, from, { reviewed, isChecking: true });
+    const listUnprotected = async () => input.protocol.listUnprotected?.(deployment.breakwater);
 
     return {
-      findDifferences: () => checkDeployment({ ...input, ...deployment, rpc: chain.rpc, fromBlock }),
+      async *findDifferences() {
+        yield* checkDeployment({ ...input, ...deployment, rpc: chain.rpc, fromBlock });
+
+        const differences = allowsUnprotected ? undefined : await listUnprotected();
+        if (differences !== undefined) yield { what: "money that a freeze reaches", differences };
+      },
       listNotices: async () => [
+        ...(allowsUnprotected ? ((await listUnprotected()) ?? []) : []),
         ...deployment.notices,
         ...(await deployment.listGateNotices()),
         ...(await listRecordNotices(deployment.plan, deployment.replacing?.plan)),
@@ -77,11 +92,8 @@ const dropCountdown = (notice: string): string => notice.replace(/next \d+|\d+ m
  *
  * @param tell Gets each notice that the pass before did not have.
  */
-export async function openSubject(
-  { file, url, from }: { readonly file: string; readonly url: string; readonly from?: string | undefined },
-  tell: (notice: string) => void,
-) {
-  const { plan, dependsOnVotes } = readSubject(file, url, from);
+export async function openSubject(asked: Asked, tell: (notice: string) => void) {
+  const { plan, dependsOnVotes } = readSubject(asked);
   let planned = await plan();
   let told: ReadonlySet<string> | undefined;
   let wasRefused = false;

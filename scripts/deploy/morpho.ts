@@ -177,8 +177,11 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
     checkRoles: async ({ pauseAdapter }, eventsOf) => [
       ...differencesOf(true, await ask(calls.isSentinel(addressOf(pauseAdapter))), "adapter.sentinel"),
       ...(await revocableRaises(vault, addressOf(pauseAdapter), eventsOf)),
-      ...describeUnprotected(state, await readsFirstRoutes(reader, addressOf(pauseAdapter))),
     ],
+    listUnprotected: async ({ pauseAdapter }) => {
+      const now = await openVault(reader, address, 2, reviewed);
+      return describeUnprotected(now.state, await readsFirstRoutes(reader, addressOf(pauseAdapter)));
+    },
     listRevocations: (adapter) => [
       planRevocation(
         { role: "the sentinel's role", adapter, admin: common.admin },

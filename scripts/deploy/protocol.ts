@@ -32,6 +32,8 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   checkMarkets(markets: readonly CollateralMarket[]): Promise<void>;
   /** How the adapters' roles differ from those that the policies use. */
   checkRoles(deployed: Deployed<A>, eventsOf: EventsOf): Promise<readonly string[]>;
+  /** The money that no freeze reaches now, a clause each. No proposal mends that, so it fails `check` but not `deploy`. */
+  listUnprotected?(deployed: Deployed<A>): Promise<readonly string[]>;
   /** The admin's calls that take every role from a replaced adapter. A role that has one holder needs none. */
   readonly listRevocations?: (adapter: string) => readonly Step[];
   /** Whether an account may change ratios and caps, where `propose` knows the protocol. */

@@ -56,6 +56,7 @@ describe("A deployment of 0.8.0 on a Vault V2", function () {
 
     const { address, empty } = await addUnreadRoute(connection, world, "burns all gas");
     expect(await readRefusal(example.check())).to.contain(`${address.toLowerCase()} is unprotected`);
+    expect(await example.deploy("deployer")).to.contain("Everything stands as planned");
     await empty();
     expect(await example.check()).to.match(GREEN);
   });

@@ -29,11 +29,17 @@ describe("The record of a release", () => {
     writeRelease(aRelease("0.9.0", "aa"), folder);
   });
 
-  afterEach(() => rmSync(folder, { recursive: true }));
+  afterEach(() => {
+    rmSync(folder, { recursive: true });
+  });
 
   it("is never overwritten, and follows no later one", () => {
-    expect(() => writeRelease(aRelease("0.9.0", "bb"), folder)).to.throw("0.9.0 is recorded already");
-    expect(() => writeRelease(aRelease("0.8.1", "bb"), folder)).to.throw("a version after 0.9.0");
+    expect(() => {
+      writeRelease(aRelease("0.9.0", "bb"), folder);
+    }).to.throw("0.9.0 is recorded already");
+    expect(() => {
+      writeRelease(aRelease("0.8.1", "bb"), folder);
+    }).to.throw("a version after 0.9.0");
 
     expect(readPart("0.9.0", "contracts", folder)).to.deep.equal(aRelease("0.9.0", "aa").contracts);
   });
