@@ -85,6 +85,8 @@ export interface Listings {
         reopening: Reopening,
       ) => Promise<bigint | null>)
     | undefined;
+  /** The accounts that may submit such a lifting. */
+  readonly listSubmitters?: ((at: PinnedReader) => Promise<readonly Hex[]>) | undefined;
   /**
    * Where all freezes of a pool share a switch: whether the one that belongs to this asset alone is set. Only that one shows
    * a decision about the asset. Null where the pool does not say.

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { addTimelock, startNode } from "./incidents.ts";
+import { readAlertsLifting, sendLines } from "./owner.ts";
 import { succeeds } from "./row.ts";
 import { describeRows } from "./suite.ts";
 
@@ -32,6 +33,22 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
 
     expect([await guarded.readRung(1), ...node.refused]).to.deep.equal([RUNG.none]);
   });
+
+  if (["compoundV2", "venusCore", "venusIsolated"].includes(name))
+    it("W6 restores a freeze by hand that a routine call has undone", async () => {
+      const guarded = await open();
+      const node = await startNode(guarded);
+      await guarded.order(RUNG.freeze);
+      await node.look(70);
+
+      // By then the order is too old to be found again.
+      await guarded.connection.networkHelpers.mine(400);
+      await node.look(70);
+      await sendLines(guarded, 0, (await readAlertsLifting(guarded, 0)).slice(1));
+      await node.look(70);
+
+      expect(await guarded.readRung()).to.equal(RUNG.freeze);
+    });
 
   it("W6 freezes again where the lifting is older than the gap, even with the budget's last order", async () => {
     const guarded = await open();

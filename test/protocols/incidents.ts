@@ -125,6 +125,9 @@ export async function startNode(guarded: GuardedPool, tamper?: Tamper) {
     await trips();
 
     const head = await deps.rpc.head(NEVER);
+
+    // As in a node, a refused search stops no look.
+    await freezes.findOrdered(watcher, guardian, markets, head, pin(head, deps)).catch(() => undefined);
     await freezes.follow(watcher, guardian, head, pin(head, deps));
     const grounds = [
       ...freezes.listUndone(watcher, head),

@@ -73,7 +73,7 @@ async function measureLoss(
 }
 
 describeRows("A freeze stops the loss", (open, name) => {
-  const { leak, lendersLeak } = PROMISES[name];
+  const { leak, otherLeak } = PROMISES[name];
 
   async function measureWorstLoss(rung: bigint): Promise<number> {
     const { pool } = await open();
@@ -112,14 +112,14 @@ describeRows("A freeze stops the loss", (open, name) => {
       expect(await measureWorstLoss(RUNG.pause)).to.equal(0);
     });
 
-  if (lendersLeak !== undefined)
-    it(`loses USD ${lendersLeak.usd} to a lender during a freeze`, async () => {
+  if (otherLeak !== undefined || name === "comet")
+    it(`loses USD ${otherLeak?.usd ?? 0} to the protocol's own kind of attack`, async () => {
       const { connection, pool, order } = await open();
-      const attack = await pool.prepareLendersAttack!(await connection.ethers.provider.getSigner(10));
+      const attack = await pool.prepareOtherAttack!(await connection.ethers.provider.getSigner(10));
 
       await pool.collaterals[0].setPrice(3 * pool.collaterals[0].usd);
       await order(RUNG.freeze);
 
-      expect(Math.round(await attack())).to.be.closeTo(lendersLeak.usd, LEAST_USD);
+      expect(Math.round(await attack())).to.be.closeTo(otherLeak?.usd ?? 0, LEAST_USD);
     });
 });

@@ -41,10 +41,10 @@ export interface Pool {
   /** Withdraws dollars as the pool's lender. */
   readonly withdrawLent: ((usd: number) => Promise<unknown>) | null;
   readonly enterEMode?: (account: Account) => Promise<unknown>;
-  /** Prepares an attack by a lender. What it resolves with carries it out at a tripled price, and gives the gain. */
-  readonly prepareLendersAttack?: (account: Account) => Promise<() => Promise<number>>;
+  /** Prepares an attack that only this protocol allows. What it resolves with carries it out during a freeze, and gives the gain. */
+  readonly prepareOtherAttack?: (account: Account) => Promise<() => Promise<number>>;
   /** The contracts that the owner calls. */
-  readonly governed: readonly BaseContract[];
+  readonly governed: readonly Pick<BaseContract, "target" | "interface">[];
   /** Gives a timelock the owner's powers. Null where the pool has a timelock of its own. */
   readonly handOver: ((timelock: string) => Promise<unknown>) | null;
   /** Every setting that a rung may change, as the protocol itself gives it. */

@@ -132,7 +132,7 @@ export const MENDED_ROWS: readonly RowName[] = [
 export const openReleasedRow = (name: RowName): Promise<GuardedPool> =>
   guard(async (connection) => {
     const { ethers } = connection;
-    const deployToday = ethers.deployContract;
+    const deployToday = ethers.deployContract.bind(ethers);
     const signer = await ethers.provider.getSigner();
 
     const deployContract = (contract: string, ...rest: [unknown[]]) =>

@@ -1,18 +1,16 @@
 // W6 A gap is accepted only by a decision about that asset, made after the gap appeared. In doubt, nodes freeze once more.
 import { MarketError } from "../../chain/chain-reader.ts";
-import type { Block, ChainReader, PinnedReader } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readAllLogs, topicOf } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
-import { quantity } from "../../chain/rpc.ts";
-import { decodeResults, encodeAggregate3, readOptionalViews, readView } from "../../chain/views.ts";
+import { readOptionalViews, readView } from "../../chain/views.ts";
 import { RUNGS } from "../../consensus/orders/order.ts";
 import { guardianAbi, pauseAdapterAbi } from "../../lib/abi.ts";
-import { MULTICALL_CODE } from "../../lib/bytecode.ts";
-import type { Call } from "../../lib/calls.ts";
-import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { Past } from "../../pool/past.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
+import { listSentCalls, safeAbi, simulate } from "./sent-calls.ts";
+import type { SentCall } from "./sent-calls.ts";
 import type { Survey } from "./survey.ts";
 import { dateQueuedCall, findSearchStart, listQueuedCalls } from "./timelocks.ts";
 import type { ChainHistory, QueuedCall } from "./timelocks.ts";
@@ -33,18 +31,18 @@ export interface Lifting {
   readonly watchedSince: number;
 }
 
-/** The moment whose gap is accepted, in unix seconds. Null where the lifting was no decision about this gap. */
+/** The moment whose gap is accepted, in unix seconds. Null where nobody has decided about this gap, and "unknown" where that cannot be told. */
 export type Decision = number | null | "unknown";
 
 type Inquiry = Lifting & ChainHistory & { readonly survey: Survey };
-type SentCall = QueuedCall | (Call & { readonly sender: Hex });
 
 export const FREEZE = RUNGS.indexOf("freeze");
 
 /** People who send a call themselves may have agreed on it this long before. */
 const LONGEST_DECISION_SECONDS = 7 * 86_400;
-/** Each sender costs a simulation, and anybody can be one. */
-const MOST_SENDERS = 20;
+const SENDERS_AT_ONCE = 10;
+/** An endpoint's failure may pass, so a decision that cannot be proven is looked for again. */
+const ATTEMPTS = 2;
 const STRANGER: Hex = `0x${"5".repeat(40)}`;
 
 /** A freeze is undone while the asset's own switch is set, and another switch of the freeze is open. */
@@ -70,13 +68,28 @@ export async function findDecision(
   at: PinnedReader,
 ): Promise<Decision> {
   const inquiry = { ...lifting, survey, rpc, at, past: new Past(rpc, lifting.head, at) };
-  const decision = await proveDecision(inquiry).catch((): Decision => {
-    // An endpoint may have forgotten the state, or refuse a simulation or a search of logs.
-    at.signal.throwIfAborted();
-    return "unknown";
-  });
 
-  return decision === "unknown" && lifting.isRepeated ? assumeDate(lifting) : decision;
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    // An endpoint may have forgotten the state, or refuse a simulation or a search of logs.
+    const decision = await proveDecision(inquiry).catch((): Decision => "unknown");
+    at.signal.throwIfAborted();
+    if (decision !== "unknown") return decision;
+  }
+
+  if (await isStillStopped(inquiry)) return null;
+  return lifting.isRepeated ? assumeDate(lifting) : "unknown";
+}
+
+/** The rung also falls where nobody has opened anything: a new adapter, or a pool's new version, may count other switches. */
+async function isStillStopped({
+  asset,
+  survey: { plan, protocol, isOwnSwitchSet },
+  at,
+}: Inquiry): Promise<boolean> {
+  if (protocol === undefined || isOwnSwitchSet !== undefined) return false;
+
+  const stop = await PROTOCOLS[protocol].stopOf(plan.pool, asset, at);
+  return stop === "frozen" || stop === "paused";
 }
 
 const assumeDate = ({ head }: Lifting): number => Number(head.timestamp) - LONGEST_DECISION_SECONDS;
@@ -90,12 +103,12 @@ async function proveDecision(inquiry: Inquiry): Promise<Decision> {
     const submittedIn = await survey.findRaise(frozen.number, rpc, past.at(block), { asset, block });
     if (submittedIn === null) return null;
 
-    const calls = await listQueuedCalls(submittedIn, inquiry);
-    return dateCalls(
-      calls.filter(({ target, data }) => target === survey.plan.pool && data.includes(asset.slice(2))),
-      submittedIn,
-      inquiry,
+    const submitters = (await survey.listSubmitters?.(at)) ?? [];
+    const calls = (await listQueuedCalls(submittedIn, inquiry)).filter(
+      ({ sender, target, data }) =>
+        submitters.includes(sender) && target === survey.plan.pool && data.includes(asset.slice(2)),
     );
+    return dateCalls(calls, submittedIn, inquiry);
   }
 
   // A switch that frees several assets at once speaks only of the asset for which it was set.
@@ -185,64 +198,51 @@ async function wasRaisedForAsset({
 }
 
 /**
- * The calls of a block, by a timelock or by a plain account, that end the freeze when their sender makes them and not when a
+ * The calls of a block, by a timelock, a Safe or a plain account, that end the freeze when their sender makes them and not when a
  * stranger does. Only calls to the contract with the switches count, because any other may merely release an older decision.
  */
-async function findLiftingCalls(adapter: Hex, block: bigint, inquiry: Inquiry): Promise<SentCall[]> {
+async function findLiftingCalls(
+  adapter: Hex,
+  block: bigint,
+  inquiry: Inquiry,
+): Promise<(SentCall | QueuedCall)[]> {
   const { plan, protocol } = inquiry.survey;
   const switches =
     (protocol && (await PROTOCOLS[protocol].controls?.findEmitter?.(plan.pool, inquiry.at))) ?? plan.pool;
 
-  const sent = await Promise.all([listQueuedCalls(block, inquiry), listTransactions(block, inquiry)]);
+  const sent = await Promise.all([listQueuedCalls(block, inquiry), listSentCalls(block, inquiry)]);
   const bySender = Map.groupBy(
     sent.flat().filter(({ target }) => target === switches || target === adapter),
     ({ sender }) => sender,
   );
-  if (bySender.size > MOST_SENDERS) return [];
 
-  const found = [...bySender].map(async ([sender, calls]) => {
-    const isLiftedBy = (account: Hex): Promise<boolean> =>
-      hasEnded(inquiry, simulate(account, calls, block - 1n, inquiry));
-    return (await isLiftedBy(sender)) && !(await isLiftedBy(STRANGER)) ? calls : [];
-  });
-  return (await Promise.all(found)).flat();
+  // Timelocks come first, because their calls are the older ones.
+  const senders = [...bySender];
+  for (let next = 0; next < senders.length; next += SENDERS_AT_ONCE) {
+    const tried = senders
+      .slice(next, next + SENDERS_AT_ONCE)
+      .map(async ([sender, calls]) =>
+        (await canLift(sender, calls, block - 1n, inquiry).catch(() => false)) ? calls : [],
+      );
+
+    const found = (await Promise.all(tried)).flat();
+    if (found.length > 0) return found;
+  }
+  return [];
 }
 
-async function listTransactions(block: bigint, { rpc, at }: Inquiry): Promise<SentCall[]> {
-  const { transactions } = (await rpc.send(
-    "eth_getBlockByNumber",
-    [quantity(block), true],
-    at.signal,
-    null,
-    true,
-  )) as {
-    transactions: readonly { from: string; to?: string | null; input: Hex }[];
-  };
-
-  return transactions.flatMap(({ from, to, input }) =>
-    to ? { sender: lowerHex(from), target: lowerHex(to), data: input } : [],
-  );
-}
-
-/** Reads a block's state as it would be after these calls. A state override lets the sender make them, and then the reads. */
-function simulate(
+/** A stranger's calls may make this reject, which must not hide the owner's. */
+async function canLift(
   sender: Hex,
-  calls: readonly Call[],
-  block: bigint,
-  { rpc, at, past }: Inquiry,
-): PinnedReader {
-  const call: ChainReader["call"] = async (target, data, _, signal) => {
-    const batch = { to: sender, data: encodeAggregate3([...calls, { target, data }]) };
-    const answer = await rpc.send(
-      "eth_call",
-      [batch, quantity(block), { [sender]: { code: MULTICALL_CODE } }],
-      signal,
-      "0x",
-      true,
-    );
+  calls: readonly SentCall[],
+  before: bigint,
+  inquiry: Inquiry,
+): Promise<boolean> {
+  const isLiftedBy = (account: Hex): Promise<boolean> =>
+    hasEnded(inquiry, simulate(account, calls, before, inquiry));
+  if (!(await isLiftedBy(sender)) || (await isLiftedBy(STRANGER))) return false;
 
-    return decodeResults(answer as Hex, calls.length + 1, at).at(-1)?.data ?? "0x";
-  };
-
-  return { ...at, reader: { ...past.at(block).reader, call } };
+  // Anybody can send what a Safe's owners signed long ago.
+  const owners = calls.flatMap(({ executor }) => (executor ? [safeAbi.at(sender).isOwner(executor)] : []));
+  return owners.length === 0 || (await readOptionalViews(owners, inquiry.at)).includes(true);
 }

@@ -117,12 +117,15 @@ export function endFreeze(
   const accepted = typeof decision === "number" ? stoodSince(listStood(freeze), decision) : before;
 
   const { ratio } = listStood(freeze).at(-1) ?? freeze.standing;
-  const hasGap = !agree(ratio, 1) && !agree(ratio, accepted.ratio);
+  const { gapBps, stuckBps } = watcher.plan.limitsOf(asset);
+  const hasGap = [1, accepted.ratio].every(
+    (other) => Math.min(ratio / other, other / ratio) <= 1 - Math.min(gapBps, stuckBps) / 100_00,
+  );
   const isTripping = watcher.findings().some((one) => one.asset === asset && needsOrder(accepted, one));
 
-  // No rule would trip on these two. An undated lifting counts against them, since the node cannot show that they go on.
-  const isGapUnseen = decision === null && hasGap && watcher.isBlind(asset);
-  const isJumpOpen = decision !== "unknown" && isUnanswered(freeze.jump, accepted, watched);
+  // No rule would trip on these two.
+  const isGapUnseen = hasGap && watcher.isBlind(asset);
+  const isJumpOpen = isUnanswered(freeze.jump, accepted, watched);
   const owed = isGapUnseen || isJumpOpen ? "always" : (hasGap || isTripping) && "on a trip";
 
   return { frozen: null, accepted, end: { number, timestamp, ...(owed && { owed }) } };

@@ -115,7 +115,7 @@ export class Freezes {
     });
 
     for (const { id: marketId, subject: asset } of ordered)
-      if ((await survey.isOwnSwitchSet(asset, at)) !== false)
+      if ((await readFreeze({ asset, guardian, marketId }, survey, at)) !== "ended")
         this.begin({ watcher, asset }, { marketId, block: head });
 
     this.#searched.set(plan.pool, head);

@@ -64,7 +64,12 @@ export async function listQueuedCalls(block: bigint, { rpc, at }: ChainHistory):
   const query = { fromBlock: quantity(block), toBlock: quantity(block), topics: [EXECUTED] };
   const logs = (await rpc.send("eth_getLogs", [query], at.signal, null, true)) as readonly Log[];
 
-  return logs.map((log) => {
+  return logs.flatMap((log) => parseExecution(log, block) ?? []);
+}
+
+/** Null for a log that only has the event's name, which anybody can emit. */
+function parseExecution(log: Log, block: bigint): QueuedCall | null {
+  try {
     const {
       target,
       data,
@@ -80,7 +85,9 @@ export async function listQueuedCalls(block: bigint, { rpc, at }: ChainHistory):
       executedIn: block,
       eta,
     };
-  });
+  } catch {
+    return null;
+  }
 }
 
 /**

@@ -1,21 +1,24 @@
 // How a vault's freeze is lifted, and when that lifting was submitted.
 import { AbiCoder } from "ethers";
+import { MarketError } from "../../chain/chain-reader.ts";
 import { readView, readViews } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Listings } from "../protocol.ts";
 import { vaultAbi } from "./abi.ts";
 import { capIdOf } from "./caps.ts";
-import { findExecutedRaise } from "./raises.ts";
+import { findExecutedRaise, readRaises } from "./raises.ts";
 import { readVault } from "./vault.ts";
 import type { Vault } from "./vault.ts";
 
-type Liftings = Pick<Listings, "liftOf" | "findRaise">;
+type Liftings = Pick<Listings, "liftOf" | "findRaise" | "listSubmitters">;
 
 const pendingAbi = new Abi(["function pendingCap(bytes32 id) view returns (uint192 cap, uint64 validAt)"]);
 
-export const describeLiftings = (vault: Hex, { version, inner }: Vault): Liftings =>
-  version === 2 ? describeVaultV2(vault, inner.length > 0) : describeMetaMorpho(vault);
+export const describeLiftings = (vault: Hex, { version, inner }: Vault): Liftings => ({
+  ...(version === 2 ? describeVaultV2(vault, inner.length > 0) : describeMetaMorpho(vault)),
+  listSubmitters: (at) => readViews([vaultAbi.at(vault).owner(), vaultAbi.at(vault).curator()], at),
+});
 
 const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
   liftOf: (asset) => [
@@ -34,7 +37,13 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
     const cap = await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at);
     const { data } = vaultAbi.at(vault).increaseAbsoluteCap(idData, cap);
 
-    return findExecutedRaise(vault, after, rpc, at, (call) => call === data);
+    const submittedIn = await findExecutedRaise(vault, after, rpc, at, (call) => call === data);
+    if (submittedIn !== null || cap === 0n) return submittedIn;
+
+    const { problem } = await readRaises(vault, rpc, at.signal);
+    if (problem !== null) throw new MarketError("CALL_FAILED", problem, { vault });
+
+    return null;
   },
 });
 

@@ -56,7 +56,7 @@ function callsIn(fields: Fields, self: Hex): readonly ProposalAction[] {
 }
 
 /** Gnosis MultiSend: operation (1 byte), target (20), value (32), length (32), data, one after the other; null where it breaks off. */
-function multiSend(packed: Hex): readonly ProposalAction[] | null {
+export function multiSend(packed: Hex): readonly ProposalAction[] | null {
   const calls: ProposalAction[] = [];
   for (let at = 2; at < packed.length;) {
     const head = packed.slice(at, at + 170);

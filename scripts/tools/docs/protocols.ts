@@ -15,7 +15,7 @@ export interface Promises {
   readonly freeze: string;
   /** What a borrower can still take, because the protocol has no switch against it. */
   readonly leak: (Leak & { readonly isStoppedByPause: boolean }) | null;
-  readonly lendersLeak?: Leak;
+  readonly otherLeak?: Leak;
   /** By rung, what honest users can no longer do. */
   readonly refused: Readonly<Record<string, readonly string[]>>;
 }
@@ -34,8 +34,8 @@ export function renderProtocols(): string {
     Promises
   >;
 
-  const rows = Object.values(promises).map(({ title, freeze, leak, lendersLeak, refused }) => {
-    const leaks = [leak ?? [], lendersLeak ?? []]
+  const rows = Object.values(promises).map(({ title, freeze, leak, otherLeak, refused }) => {
+    const leaks = [leak ?? [], otherLeak ?? []]
       .flat()
       .map(({ how, usd }) => `**USD ${usd.toLocaleString("en-US")}.** ${how}`);
     const stopped = refused["freeze"]?.map((action) => ACTIONS[action] ?? action) ?? [];

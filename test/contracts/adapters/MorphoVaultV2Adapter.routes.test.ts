@@ -8,7 +8,7 @@ import { RUNG } from "../../fixtures/deployHooks.ts";
 
 const USDC = 10n ** 6n;
 const connection = await network.create();
-const { loadFixture } = connection.networkHelpers;
+const { networkHelpers } = connection;
 
 async function fixture() {
   const { world, deployed, guardian, target, asset, borrower } = await guardedVaultV2(connection);
@@ -26,7 +26,7 @@ async function fixture() {
 
 describe("MorphoVaultV2Adapter, with each kind of route,", () => {
   it("M1 empties the collateral's market behind Morpho's first adapter, and reports what is lent", async () => {
-    const { world, borrower, freeze, report, readSaved } = await loadFixture(fixture);
+    const { world, borrower, freeze, report, readSaved } = await networkHelpers.loadFixture(fixture);
     await world.lendThroughFirst(world.link, 50_000n * USDC);
     await world.lendThroughFirst(world.steth, 100_000n * USDC);
     await world.borrow(borrower, { market: world.steth, held: 1_000n, owed: 17_000n });
@@ -38,7 +38,7 @@ describe("MorphoVaultV2Adapter, with each kind of route,", () => {
   });
 
   it("M1 asks for no shares that were burnt", async () => {
-    const { world, freeze, report, readSaved } = await loadFixture(fixture);
+    const { world, freeze, report, readSaved } = await networkHelpers.loadFixture(fixture);
     await world.lend(world.steth, 100_000n * USDC);
     await world.burnShares(world.steth);
     await world.lend(world.steth, 5_000n * USDC);
@@ -50,7 +50,7 @@ describe("MorphoVaultV2Adapter, with each kind of route,", () => {
 
   for (const kind of Object.keys(UNREAD_ROUTES) as UnreadRoute[])
     it(`M3 reports a route that ${kind} until it is empty, and saves the rest`, async () => {
-      const { world, deployed, asset, freeze, report, readSaved } = await loadFixture(fixture);
+      const { world, deployed, asset, freeze, report, readSaved } = await networkHelpers.loadFixture(fixture);
       const { address, empty } = await addUnreadRoute(connection, world, kind);
       await world.addRoute(world.toV1);
       await world.lend("v1", 20_000n * USDC);

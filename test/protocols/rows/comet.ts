@@ -2,7 +2,7 @@ import type { Result } from "ethers";
 import { cometConfiguration } from "../../fixtures/adapters/cometWorld.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import type { CometMarketDouble } from "../../fixtures/adapters/deployComet.ts";
-import { LENT_USD, fund, toUnits } from "../row.ts";
+import { LENT_USD, fund, succeeds, toUnits } from "../row.ts";
 import type { Collateral, Row } from "../row.ts";
 
 /** A double of Compound v3, without or with the finer pauses. */
@@ -44,6 +44,7 @@ export const openComet =
       };
     }
 
+    const collaterals = [openCollateral(world.wbtc, 8_000, 8), openCollateral(world.weth, 200, 18)] as const;
     const readFinePauses = (): Promise<bigint[]> =>
       Promise.all([
         comet.extendedPauseFlags(),
@@ -56,7 +57,7 @@ export const openComet =
       world,
       address,
       owner: dao,
-      collaterals: [openCollateral(world.wbtc, 8_000, 8), openCollateral(world.weth, 200, 18)],
+      collaterals,
       hasSharedLoans: true,
       async addAdapters(steward, guardian) {
         const pause = await ethers.deployContract("CometV3SharedPauseAdapter", [address, guardian, dao]);
@@ -73,6 +74,20 @@ export const openComet =
         return { pause, collateral };
       },
       withdrawLent: (usd) => comet.withdraw(base.address, toUnits(usd, 6)),
+      // The pool's price follows a collapse by only a tenth. That credits an absorbed borrower for collateral that is worth less.
+      async prepareOtherAttack(account) {
+        const [wbtc] = collaterals;
+        await wbtc.supply(account, 100_000);
+        await wbtc.borrow(account, 69_900);
+
+        return async () => {
+          await wbtc.setPrice(0.9 * wbtc.usd);
+          await wbtc.liquidate(account);
+
+          const creditUsd = Math.floor(Number(await comet.baseOf(account)) / 1e6);
+          return (await succeeds(wbtc.borrow(account, creditUsd))) ? creditUsd : 0;
+        };
+      },
       governed: [comet],
       async handOver(timelock) {
         const staged = ((await configurator.getConfiguration(address)) as unknown as Result).toArray(

@@ -102,7 +102,7 @@ export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
     },
     withdrawLent: (usd) => vault.connect(deployer).withdraw(dollars(usd), deployer, deployer),
     // The owner of half the shares lends in the vault's name, borrows that back, and redeems at the higher share price.
-    async prepareLendersAttack(account) {
+    async prepareOtherAttack(account) {
       const pledgedUsd = 100_000;
       const givenUsd = 257_999;
       await vault.connect(deployer).transfer(account, (await vault.totalSupply()) / 2n);

@@ -193,6 +193,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each route of the vault is asked. The curator, who is trusted with them, adds routes through a timelock.",
     "MetaMorphoVaultAdapter._withdrawFrom":
       "A vault has at most 30 markets, and a failure here stops no freeze (M3).",
+    "MetaMorphoVaultAdapter._listMarkets, MetaMorphoVaultAdapter._isClosed, MetaMorphoVaultAdapter._lower":
+      "A vault has at most 30 markets.",
+    "VenusPauseAdapter._zeroFactors": "Only Venus's DAO adds e-modes, and the guardian bounds the gas (G3).",
     "MetaMorphoVaultAdapter.constructor":
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
@@ -283,9 +286,9 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "ShadowLedger._outcomeOf":
       "When the window ended matters to the skill ledger alone, which counted the round in time or has no median of it.",
     "AaveReserve.eModes": "Aave returns the whole reserve; only its index is wanted.",
-    "CometV3PauseAdapter.rungOf": "Called so that a target or an asset that is not the adapter's reverts.",
+    "VenusPauseAdapter._zeroFactors": "Of a market's terms, only its two ratios are written back.",
     "CometV3PauseAdapter._supported": "Whether a market has the getter is asked, not what it says.",
-    "MetaMorphoVaultAdapter.constructor, MetaMorphoVaultAdapter.isLendingStopped, MetaMorphoVaultAdapter._lower":
+    "MetaMorphoVaultAdapter.constructor, MetaMorphoVaultAdapter._isClosed, MetaMorphoVaultAdapter._lower":
       "The vault tells a market's cap together with what else it keeps of it; the rest has no bearing on the rung.",
     "ScoreGatedVault.withdraw":
       "The shares are burnt before the assets leave, as many as the vault previewed: it may take fewer and never more.",

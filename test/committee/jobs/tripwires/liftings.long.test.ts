@@ -1,15 +1,28 @@
 // Who lifts a freeze, and what a node can prove about it. test/protocols holds every protocol to the same rule.
+import MultiSend from "@safe-global/safe-smart-account/build/artifacts/contracts/libraries/MultiSend.sol/MultiSend.json" with { type: "json" };
 import { expect } from "chai";
-import { ZeroHash } from "ethers";
+import {
+  AbiCoder,
+  ContractFactory,
+  ZeroAddress,
+  ZeroHash,
+  concat,
+  dataLength,
+  id,
+  solidityPacked,
+  zeroPadValue,
+} from "ethers";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import { deployExistingDao } from "../../../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../../../fixtures/anExistingDao.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { RUNG } from "../../../fixtures/deployHooks.ts";
+import { deploySafe } from "../../../fixtures/deploySafe.ts";
 import { addTimelock, startNode } from "../../../protocols/incidents.ts";
 import type { Execute } from "../../../protocols/incidents.ts";
-import { encodeLines, readAlertsLifting } from "../../../protocols/owner.ts";
+import { encodeLines, readAlertsLifting, sendLines } from "../../../protocols/owner.ts";
 import { openRow } from "../../../protocols/suite.ts";
+import type { WorldOf } from "../../../protocols/suite.ts";
 
 const GOVERNORS: readonly DaoKind[] = [
   { version: "5", clock: "seconds" },
@@ -102,6 +115,91 @@ describe("A lifted freeze", () => {
 
     expect(await isFrozenAfter(() => timelock.executeBatch(...batch))).to.equal(true);
     expect(await isFrozenAfter(() => stranger.sendTransaction(release))).to.equal(false);
+  });
+
+  for (const isRelayed of [false, true])
+    it(`W6 ${isRelayed ? "comes back if a stranger" : "stays lifted if an owner"} sends a Safe's signed batch`, async () => {
+      const { connection, pool, call, isFrozenAfter } = await aFreeze();
+      const stranger = await connection.ethers.provider.getSigner(10);
+      const { safe } = await deploySafe(connection, pool.owner);
+      const batcher = await new ContractFactory(MultiSend.abi, MultiSend.bytecode, stranger).deploy();
+      await pool.handOver!(await safe.getAddress());
+
+      const packed = solidityPacked(
+        ["uint8", "address", "uint256", "uint256", "bytes"],
+        [0, call.to, 0, dataLength(call.data), call.data],
+      );
+      const terms = [
+        batcher,
+        0,
+        batcher.interface.encodeFunctionData("multiSend", [packed]),
+        1,
+        0,
+        0,
+        0,
+        ZeroAddress,
+        ZeroAddress,
+      ] as const;
+      await safe.connect(pool.owner).approveHash(await safe.getTransactionHash(...terms, 0));
+
+      const approval = concat([zeroPadValue(pool.owner.address, 32), ZeroHash, "0x01"]);
+      const lift = () => safe.connect(isRelayed ? stranger : pool.owner).execTransaction(...terms, approval);
+      expect(await isFrozenAfter(lift)).to.equal(isRelayed);
+    });
+
+  for (const name of ["cometNext", "metaMorpho"] as const)
+    it(`W6 stays lifted on ${name} beside a stranger's broken and backdated logs, and after one failed request`, async () => {
+      const guarded = await openRow(name);
+      const { target, subject } = guarded.markets[0]!;
+      const topics = [
+        id("ExecuteTransaction(bytes32,address,uint256,string,bytes,uint256)"),
+        ZeroHash,
+        zeroPadValue(target, 32),
+      ];
+      const backdated = AbiCoder.defaultAbiCoder().encode(
+        ["uint256", "string", "bytes", "uint256"],
+        [0, "", subject, 1],
+      );
+      let searches = 0;
+
+      const node = await startNode(guarded, (method, [query]) => {
+        if (method !== "eth_getLogs" || "address" in (query as object)) return undefined;
+        if (++searches === 1) throw new ChainError("RPC_REFUSED", "Try again.");
+
+        return ["0x", backdated].map((data) => ({
+          address: guarded.multicall,
+          topics,
+          data,
+          blockNumber: "0x1",
+          logIndex: "0x0",
+          transactionHash: ZeroHash,
+          blockHash: ZeroHash,
+        }));
+      });
+      await node.setMarket(0, 0.3);
+      await sendLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      await node.react();
+
+      expect([await guarded.readRung(), node.refused.size, searches]).to.deep.equal([RUNG.none, 0, 2]);
+    });
+
+  it("W6 takes the pool's upgrade during a second freeze for no lifting", async () => {
+    const { connection, guarded, pool, node, isFrozenAfter } = await aFreeze();
+    const { configurator, upgrade } = pool.world as WorldOf<"comet">;
+    const lift = await (await addTimelock(guarded, "OpenZeppelin"))(0);
+    await node.look(8 * 86_400);
+    await node.setMarket(0, 0.1);
+    expect(await isFrozenAfter(lift)).to.equal(true);
+
+    await configurator.setFactory(
+      pool.address,
+      await connection.ethers.deployContract("CometNextFactoryDouble"),
+    );
+    await upgrade();
+    expect(await guarded.readRung()).to.equal(RUNG.borrowOff);
+    await node.react();
+
+    expect(await guarded.readRung()).to.equal(RUNG.freeze);
   });
 
   it("W6 comes back once if the endpoint refuses the logs", async () => {
