@@ -124,6 +124,8 @@ export interface Reopening {
   readonly asset: Hex;
   /** The block in which its freeze ended, at which the reader is pinned. */
   readonly block: bigint;
+  /** Reads the block before it. */
+  readonly before: PinnedReader;
 }
 
 export interface Listing {

@@ -42,7 +42,8 @@ contract CometV3PauseAdapter is GuardedPause {
         bool isClosed = !withdrawing && !transferring;
 
         // Where the collateral has a switch of its own, the market's flags are no freeze: they may be lifted for another asset.
-        if (canDeactivate ? isDeactivated : isClosed) {
+        bool isFrozen = canDeactivate ? isDeactivated : isClosed;
+        if (isFrozen) {
             bool everything = isClosed && comet.isSupplyPaused() && comet.isAbsorbPaused() && comet.isBuyPaused();
             return everything ? Rung.Pause : Rung.Freeze;
         }

@@ -16,6 +16,7 @@ import {MetaMorphoLossFeed} from "./MetaMorphoLossFeed.sol";
 ///
 /// Shares that the curator burns are lost, and so are those behind a route that is removed. On chain a burning looks like a
 /// withdrawal together with a gift to the route, so a stranger who gives up a sum for good can make as much look lost.
+/// The part of a MetaMorpho vault is read at each recording, so a large deposit there at that moment understates its losses.
 ///
 /// What the vault lends in any other way is not counted, nor what it lends on another Morpho Blue than the first that was found.
 ///
@@ -36,9 +37,11 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
     }
 
     /// @notice A lender's shares of a market at the last recording: those that count for the vault, and the others.
+    /// @param part The vault's part of that lender then.
     struct Stake {
         uint128 counted;
         uint128 uncounted;
+        uint96 part;
     }
 
     uint256 private constant WAD = 1e18;
@@ -91,7 +94,8 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
             // A write-off takes all that was counted, although the vault may have lent anew since. A gift takes nothing.
             uint256 moved = Math.min(before.counted, Math.saturatingSub(stake.uncounted, before.uncounted));
             if (stake.counted == 0 || (moved == before.counted && stake.counted != before.counted)) {
-                shares += Math.mulDiv(moved, known[i].lender.part, WAD);
+                // Who deposits in a MetaMorpho vault after its write-off bears none of it. A removed route may have left first.
+                shares += Math.mulDiv(moved, known[i].isRemoved ? stake.part : before.part, WAD);
             }
         }
     }
@@ -121,7 +125,7 @@ contract MorphoVaultV2LossFeed is MetaMorphoLossFeed {
         }
 
         // Safe casts: Morpho keeps the sum of a market's shares in 128 bits.
-        return Stake(uint128(counted), uint128(held - counted));
+        return Stake(uint128(counted), uint128(held - counted), known.lender.part);
     }
 
     function _lenderOf(address route, address account) private view returns (Lender memory) {

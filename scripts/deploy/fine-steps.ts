@@ -8,6 +8,7 @@ import { orNull } from "./listings.ts";
 import type { CollateralMarket } from "./markets.ts";
 import type { OpenDeployment } from "./open.ts";
 import { ParametersError } from "./parameters.ts";
+import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 import type { StewardPolicy } from "./policies.ts";
 
@@ -102,7 +103,7 @@ export async function refuseFineSteps(
   markets: readonly CollateralMarket[],
 ): Promise<void> {
   const { protocol, parameters } = input;
-  const isStanding = (await plan.provider.getCode(breakwater.collateralAdapter)) !== "0x";
+  const isStanding = (await plan.provider.getCode(addressOf(breakwater.collateralAdapter))) !== "0x";
   const problems: string[] = [];
 
   for (const market of markets) {

@@ -154,7 +154,7 @@ describe("MorphoVaultV2LossFeed", () => {
     expect(await listLosses()).to.deep.equal([]);
   });
 
-  it("P7 counts its part of a market that its MetaMorpho vault removes by force", async () => {
+  it("P7 counts its part of a market that its MetaMorpho vault removes by force, whoever deposits afterwards", async () => {
     const { listLosses, record, addRoute, toV1, lend, v1, steth } = await networkHelpers.loadFixture(fixture);
     await v1.deposit(400_000n * USDC);
     await addRoute(toV1);
@@ -165,6 +165,7 @@ describe("MorphoVaultV2LossFeed", () => {
     await v1.vault.submitMarketRemoval(steth.params);
     await networkHelpers.time.increase(VAULT_TIMELOCK);
     await v1.vault.updateWithdrawQueue([1]);
+    await v1.deposit(300_000n * USDC);
 
     expect(await listLosses()).to.deep.equal([100_000]);
   });

@@ -1,8 +1,9 @@
 // Incidents on a guarded pool, before a node that decides on freezes with the code that we ship.
-import { ZeroHash, toBeHex } from "ethers";
+import { ZeroAddress, ZeroHash, toBeHex } from "ethers";
 import { findMarket, isFrozen } from "../../committee/jobs/tripwires/freeze-order.ts";
 import { Freezes } from "../../committee/jobs/tripwires/freezes.ts";
 import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
+import { safeAbi } from "../../committee/jobs/tripwires/sent-calls.ts";
 import { pin } from "../../committee/jobs/tripwires/watcher.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { aStore } from "../committee/jobs/tripwires/aScriptedPool.ts";
@@ -73,8 +74,34 @@ export async function addTimelock(
   };
 }
 
+/** What a stranger can add to any block: calls of the pool in its own name, and in that of each account that the block shows. */
+function addForgeries({ connection, pool }: GuardedPool): Tamper {
+  const target = pool.governed[0]!.target as string;
+
+  async function readBlock(params: readonly unknown[]): Promise<unknown> {
+    const block = (await connection.provider.request({ method: "eth_getBlockByNumber", params })) as {
+      transactions: Record<"from" | "to" | "input", string>[];
+    };
+
+    const forged = block.transactions.flatMap(({ from, to, input }) => {
+      const wrapped = safeAbi
+        .at(target)
+        .execTransaction(target, 0, input, 0, 0, 0, 0, ZeroAddress, ZeroAddress, "0x").data;
+      return [
+        { to: target, input },
+        { to, input: wrapped },
+        { to: from, input: wrapped },
+      ].map((call) => ({ ...call, from: toBeHex(0xbad, 20) }));
+    });
+    return { ...block, transactions: [...forged, ...block.transactions] };
+  }
+
+  return (method, params) =>
+    method === "eth_getBlockByNumber" && params[1] === true ? readBlock(params) : undefined;
+}
+
 /** A node with a reference feed for each collateral. A quorum signs whatever it would sign. */
-export async function startNode(guarded: GuardedPool, tamper?: Tamper) {
+export async function startNode(guarded: GuardedPool, tamper: Tamper = addForgeries(guarded)) {
   const { connection, pool, markets, multicall } = guarded;
   const { ethers, networkHelpers } = connection;
   const guardian = lowerHex(await guarded.guardian.getAddress());
@@ -106,7 +133,7 @@ export async function startNode(guarded: GuardedPool, tamper?: Tamper) {
   async function start() {
     await publish();
     const watching = await aWatcher(
-      { connection, pool: pool.address, multicall, ...(tamper && { tamper }) },
+      { connection, pool: pool.address, multicall, tamper },
       { tripwires: { assets, rules: Object.fromEntries(RULE_NAMES.map((rule) => [rule, "act"])) } },
     );
 

@@ -100,7 +100,11 @@ async function proveDecision(inquiry: Inquiry): Promise<Decision> {
 
   // A pool with a timelock of its own shows when the reopening of this asset was submitted.
   if (survey.findRaise !== undefined) {
-    const submittedIn = await survey.findRaise(frozen.number, rpc, past.at(block), { asset, block });
+    const submittedIn = await survey.findRaise(frozen.number, rpc, past.at(block), {
+      asset,
+      block,
+      before: past.at(block - 1n),
+    });
     if (submittedIn === null) return null;
 
     const submitters = (await survey.listSubmitters?.(at)) ?? [];
@@ -211,19 +215,19 @@ async function findLiftingCalls(
     (protocol && (await PROTOCOLS[protocol].controls?.findEmitter?.(plan.pool, inquiry.at))) ?? plan.pool;
 
   const sent = await Promise.all([listQueuedCalls(block, inquiry), listSentCalls(block, inquiry)]);
-  const bySender = Map.groupBy(
+
+  // What each author says is tried by itself, so that nothing of a stranger's can join the owner's calls.
+  const byAuthor = Map.groupBy(
     sent.flat().filter(({ target }) => target === switches || target === adapter),
-    ({ sender }) => sender,
+    ({ sender, executor }: SentCall) => `${sender} ${executor ?? ""}`,
   );
 
   // Timelocks come first, because their calls are the older ones.
-  const senders = [...bySender];
+  const senders = [...byAuthor.values()];
   for (let next = 0; next < senders.length; next += SENDERS_AT_ONCE) {
     const tried = senders
       .slice(next, next + SENDERS_AT_ONCE)
-      .map(async ([sender, calls]) =>
-        (await canLift(sender, calls, block - 1n, inquiry).catch(() => false)) ? calls : [],
-      );
+      .map(async (calls) => ((await canLift(calls, block - 1n, inquiry).catch(() => false)) ? calls : []));
 
     const found = (await Promise.all(tried)).flat();
     if (found.length > 0) return found;
@@ -232,17 +236,14 @@ async function findLiftingCalls(
 }
 
 /** A stranger's calls may make this reject, which must not hide the owner's. */
-async function canLift(
-  sender: Hex,
-  calls: readonly SentCall[],
-  before: bigint,
-  inquiry: Inquiry,
-): Promise<boolean> {
-  const isLiftedBy = (account: Hex): Promise<boolean> =>
-    hasEnded(inquiry, simulate(account, calls, before, inquiry));
-  if (!(await isLiftedBy(sender)) || (await isLiftedBy(STRANGER))) return false;
+async function canLift(calls: readonly SentCall[], before: bigint, inquiry: Inquiry): Promise<boolean> {
+  const { sender, executor } = calls[0] as SentCall;
 
   // Anybody can send what a Safe's owners signed long ago.
-  const owners = calls.flatMap(({ executor }) => (executor ? [safeAbi.at(sender).isOwner(executor)] : []));
-  return owners.length === 0 || (await readOptionalViews(owners, inquiry.at)).includes(true);
+  if (executor !== undefined && !(await readView(safeAbi.at(sender).isOwner(executor), inquiry.at)))
+    return false;
+
+  const isLiftedBy = (account: Hex): Promise<boolean> =>
+    hasEnded(inquiry, simulate(account, calls, before, inquiry));
+  return (await isLiftedBy(sender)) && !(await isLiftedBy(STRANGER));
 }

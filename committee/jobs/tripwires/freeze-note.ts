@@ -40,6 +40,9 @@ interface Jump {
 export interface End extends Pick<Block, "number" | "timestamp"> {
   /** Set where the lifting has not accepted the danger, and the freeze is to come back. */
   readonly owed?: "on a trip" | "always";
+  /** What the restored freeze takes over, because the node may no longer see it. */
+  readonly jump?: Jump | undefined;
+  readonly gap?: Accepted;
 }
 
 /** A freeze that comes this soon after such a lifting brings the lifted one back. */
@@ -65,13 +68,15 @@ export function needsOrder(accepted: Accepted, finding: Finding): boolean {
 export function beginFreeze(
   watched: WatchedAsset,
   { marketId, block: { number, hash, timestamp } }: Frozen,
-  accepted: Accepted,
+  { accepted, end }: Note,
 ): Freeze {
+  const owed = isOwed(end, { timestamp }) ? end : undefined;
+
   return {
     marketId,
     block: { number, hash, timestamp },
-    standing: standingIn(watched, accepted),
-    jump: findJump(watched),
+    standing: standingIn(watched, owed?.gap ?? accepted),
+    jump: findJump(watched, owed?.jump),
     seenAt: Number(timestamp),
   };
 }
@@ -116,7 +121,8 @@ export function endFreeze(
   const { watcher, asset } = watched;
   const accepted = typeof decision === "number" ? stoodSince(listStood(freeze), decision) : before;
 
-  const { ratio } = listStood(freeze).at(-1) ?? freeze.standing;
+  const gap = listStood(freeze).at(-1) ?? freeze.standing;
+  const { ratio } = gap;
   const { gapBps, stuckBps } = watcher.plan.limitsOf(asset);
   const hasGap = [1, accepted.ratio].every(
     (other) => Math.min(ratio / other, other / ratio) <= 1 - Math.min(gapBps, stuckBps) / 100_00,
@@ -128,7 +134,11 @@ export function endFreeze(
   const isJumpOpen = isUnanswered(freeze.jump, accepted, watched);
   const owed = isGapUnseen || isJumpOpen ? "always" : (hasGap || isTripping) && "on a trip";
 
-  return { frozen: null, accepted, end: { number, timestamp, ...(owed && { owed }) } };
+  return {
+    frozen: null,
+    accepted,
+    end: { number, timestamp, ...(owed && { owed, gap, jump: isJumpOpen ? freeze.jump : undefined }) },
+  };
 }
 
 /** Whether a jump came after the decision, and the price has not gone back. */

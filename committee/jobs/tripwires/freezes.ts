@@ -125,7 +125,7 @@ export class Freezes {
     const note = this.#notes.all.get(keyOf(watcher, asset)) ?? { frozen: null, accepted: NOTHING };
     if (note.frozen !== null) return;
 
-    this.#put(watcher, asset, { ...note, frozen: beginFreeze({ watcher, asset }, frozen, note.accepted) });
+    this.#put(watcher, asset, { ...note, frozen: beginFreeze({ watcher, asset }, frozen, note) });
     this.#undone.delete(keyOf(watcher, asset));
   }
 

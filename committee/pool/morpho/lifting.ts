@@ -1,6 +1,7 @@
 // How a vault's freeze is lifted, and when that lifting was submitted.
 import { AbiCoder } from "ethers";
 import { MarketError } from "../../chain/chain-reader.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readView, readViews } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -54,16 +55,18 @@ const describeMetaMorpho = (vault: Hex): Liftings => ({
     "setSupplyQueue(MARKETS) with all markets that take deposits, unless another collateral is still frozen",
   ],
 
-  // The submission itself ends the freeze, so that a new freeze can revoke it. Reopened deposits are no decision about the asset.
-  async findRaise(_after, _rpc, at, { asset, block }) {
+  // The submission itself ends the freeze, so that a new freeze can revoke it. Nothing else is a decision about the asset.
+  async findRaise(_after, _rpc, at, { asset, block, before }) {
     const markets =
       (await readVault(vault, at))?.markets.filter(({ collateral }) => collateral === asset) ?? [];
-    const caps = await Promise.all(
-      markets.map(({ id }) =>
-        readViews([pendingAbi.at(vault).pendingCap(id), vaultAbi.at(vault).config(id)], at),
-      ),
-    );
 
-    return caps.flat().some(({ cap }) => cap > 0n) ? block : null;
+    const submissions = markets.map(async ({ id }) => {
+      const views = [pendingAbi.at(vault).pendingCap(id), vaultAbi.at(vault).config(id)] as const;
+      const hasCap = async (when: PinnedReader): Promise<boolean> =>
+        (await readViews(views, when)).some(({ cap }) => cap > 0n);
+
+      return !(await hasCap(before)) && hasCap(at);
+    });
+    return (await Promise.all(submissions)).includes(true) ? block : null;
   },
 });

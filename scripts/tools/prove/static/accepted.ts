@@ -193,8 +193,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each route of the vault is asked. The curator, who is trusted with them, adds routes through a timelock.",
     "MetaMorphoVaultAdapter._withdrawFrom":
       "A vault has at most 30 markets, and a failure here stops no freeze (M3).",
-    "MetaMorphoVaultAdapter._listMarkets, MetaMorphoVaultAdapter._isClosed, MetaMorphoVaultAdapter._lower":
-      "A vault has at most 30 markets.",
+    "MetaMorphoVaultAdapter._listMarkets": "A vault has at most 30 markets.",
     "VenusPauseAdapter._zeroFactors": "Only Venus's DAO adds e-modes, and the guardian bounds the gas (G3).",
     "MetaMorphoVaultAdapter.constructor":
       "Each market of the vault is looked up once, when the adapter is deployed.",

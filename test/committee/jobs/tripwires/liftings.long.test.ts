@@ -183,6 +183,22 @@ describe("A lifted freeze", () => {
       expect([await guarded.readRung(), node.refused.size, searches]).to.deep.equal([RUNG.none, 0, 2]);
     });
 
+  it("W6 comes back on MetaMorpho if somebody accepts a new market that was submitted before the gap", async () => {
+    const guarded = await openRow("metaMorpho");
+    const { morpho, vault, link, steth } = guarded.pool.world as WorldOf<"metaMorpho">;
+    const market = { ...link.params, lltv: steth.params.lltv };
+    await morpho.createMarket(market);
+    await vault.submitCap(market, 10n ** 12n);
+
+    const node = await startNode(guarded);
+    await node.look(2 * 86_400);
+    await node.setMarket(1, 0.3);
+    await vault.acceptCap(market);
+    await node.react();
+
+    expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
+  });
+
   it("W6 takes the pool's upgrade during a second freeze for no lifting", async () => {
     const { connection, guarded, pool, node, isFrozenAfter } = await aFreeze();
     const { configurator, upgrade } = pool.world as WorldOf<"comet">;
@@ -231,11 +247,13 @@ describe("A lifted freeze", () => {
 
     await node.setMarket(0, 1);
     const lift = await vote(0);
+    const liftAgain = await vote(0);
     await token.mint(pool.owner, 10n ** 14n);
     await node.react();
-    await node.look(2 * 86_400);
+    await node.look(8 * 86_400);
 
     expect(await isFrozenAfter(lift)).to.equal(true);
+    expect(await isFrozenAfter(liftAgain)).to.equal(true);
     expect(await isFrozenAfter(await vote(0))).to.equal(false);
   });
 });
