@@ -3,7 +3,7 @@ import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readAllLogs, topicOf } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
-import { readOptionalViews, readView } from "../../chain/views.ts";
+import { readOptionalView, readOptionalViews, readView } from "../../chain/views.ts";
 import { RUNGS } from "../../consensus/orders/order.ts";
 import { guardianAbi, pauseAdapterAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -107,12 +107,14 @@ async function proveDecision(inquiry: Inquiry): Promise<Decision> {
     });
     if (submittedIn === null) return null;
 
-    const submitters = (await survey.listSubmitters?.(at)) ?? [];
-    const calls = (await listQueuedCalls(submittedIn, inquiry)).filter(
-      ({ sender, target, data }) =>
-        submitters.includes(sender) && target === survey.plan.pool && data.includes(asset.slice(2)),
-    );
-    return dateCalls(calls, submittedIn, inquiry);
+    const calls = await findSubmissions(submittedIn, inquiry);
+    return calls.length === 0
+      ? "unknown"
+      : dateCalls(
+          calls.filter((call) => "operation" in call),
+          submittedIn,
+          inquiry,
+        );
   }
 
   // A switch that frees several assets at once speaks only of the asset for which it was set.
@@ -237,13 +239,31 @@ async function findLiftingCalls(
 
 /** A stranger's calls may make this reject, which must not hide the owner's. */
 async function canLift(calls: readonly SentCall[], before: bigint, inquiry: Inquiry): Promise<boolean> {
-  const { sender, executor } = calls[0] as SentCall;
-
-  // Anybody can send what a Safe's owners signed long ago.
-  if (executor !== undefined && !(await readView(safeAbi.at(sender).isOwner(executor), inquiry.at)))
-    return false;
+  const first = calls[0] as SentCall;
+  if (await isRelayed(first, inquiry)) return false;
 
   const isLiftedBy = (account: Hex): Promise<boolean> =>
     hasEnded(inquiry, simulate(account, calls, before, inquiry));
-  return (await isLiftedBy(sender)) && !(await isLiftedBy(STRANGER));
+  return (await isLiftedBy(first.sender)) && !(await isLiftedBy(STRANGER));
 }
+
+/** The calls of a block in which somebody who may reopen the asset has named it to the pool. */
+async function findSubmissions(block: bigint, inquiry: Inquiry): Promise<(SentCall | QueuedCall)[]> {
+  const { asset, survey, at } = inquiry;
+  const submitters = (await survey.listSubmitters?.(at)) ?? [];
+
+  const sent = await Promise.all([listQueuedCalls(block, inquiry), listSentCalls(block, inquiry)]);
+  const calls = sent
+    .flat()
+    .filter(
+      ({ sender, target, data }) =>
+        submitters.includes(sender) && target === survey.plan.pool && data.includes(asset.slice(2)),
+    );
+  const relayed = await Promise.all(calls.map((call) => isRelayed(call, inquiry)));
+
+  return calls.filter((_, place) => !relayed[place]);
+}
+
+/** Anybody can send what a Safe's owners signed long ago. */
+const isRelayed = async ({ sender, executor }: SentCall, { at }: Inquiry): Promise<boolean> =>
+  executor !== undefined && (await readOptionalView(safeAbi.at(sender).isOwner(executor), at)) !== true;

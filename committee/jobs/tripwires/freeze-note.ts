@@ -38,6 +38,7 @@ interface Jump {
 
 /** The block at which this node saw a freeze end. */
 export interface End extends Pick<Block, "number" | "timestamp"> {
+  readonly marketId?: Frozen["marketId"];
   /** Set where the lifting has not accepted the danger, and the freeze is to come back. */
   readonly owed?: "on a trip" | "always";
   /** What the restored freeze takes over, because the node may no longer see it. */
@@ -137,7 +138,12 @@ export function endFreeze(
   return {
     frozen: null,
     accepted,
-    end: { number, timestamp, ...(owed && { owed, gap, jump: isJumpOpen ? freeze.jump : undefined }) },
+    end: {
+      number,
+      timestamp,
+      marketId: freeze.marketId,
+      ...(owed && { owed, gap, jump: isJumpOpen ? freeze.jump : undefined }),
+    },
   };
 }
 

@@ -174,6 +174,8 @@ export class Freezes {
   async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
     const { watcher, asset, guardian, head, at } = look;
 
+    if (await isWithdrawn(note, look)) this.#put(watcher, asset, { ...note, accepted: NOTHING });
+
     // The order may have been confirmed at a newer block than this look's.
     if (note.frozen === null || head.number < note.frozen.block.number) return null;
 
@@ -240,4 +242,20 @@ export class Freezes {
   #put(watcher: Watcher, asset: Hex, note: Note): void {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
+}
+
+/** In a pool with a timelock of its own, a lifting can be revoked while it waits. The freeze then stands again. */
+async function isWithdrawn(
+  { frozen, accepted, end }: Note,
+  { watcher: { survey }, asset, guardian, at }: AssetLook,
+): Promise<boolean> {
+  if (
+    survey.findRaise === undefined ||
+    frozen !== null ||
+    end?.marketId === undefined ||
+    areAlike(accepted, NOTHING)
+  )
+    return false;
+
+  return (await readFreeze({ asset, guardian, marketId: end.marketId }, survey, at)) === "standing";
 }

@@ -99,7 +99,9 @@ export async function dateQueuedCall(
   history: ChainHistory,
 ): Promise<{ readonly at: number; readonly isExact: boolean }> {
   const { rpc, head, at, past } = history;
-  const latest = await readLatestQueueing(call, past.at(call.executedIn - 1n));
+
+  // OpenZeppelin's timelock forgets the time of an operation when it executes it.
+  const latest = await readLatestQueueing(call, call.eta === null ? past.at(call.executedIn - 1n) : at);
 
   // The call may have been given more than the least delay.
   const last = await past.blockBefore(Number(head.timestamp - latest));
@@ -112,17 +114,11 @@ export async function dateQueuedCall(
   return { at: Math.min(Number(timestamp), ...(await listVoteStarts(queueing, history))), isExact: true };
 }
 
-async function readLatestQueueing(
-  { sender, operation, eta }: QueuedCall,
-  before: PinnedReader,
-): Promise<bigint> {
+async function readLatestQueueing({ sender, operation, eta }: QueuedCall, at: PinnedReader): Promise<bigint> {
   const timelock = timelockAbi.at(sender);
-  if (eta !== null) return eta - (await readView(timelock.delay(), before));
+  if (eta !== null) return eta - (await readView(timelock.delay(), at));
 
-  const [readyAt, delay] = await readViews(
-    [timelock.getTimestamp(operation), timelock.getMinDelay()],
-    before,
-  );
+  const [readyAt, delay] = await readViews([timelock.getTimestamp(operation), timelock.getMinDelay()], at);
   return readyAt - delay;
 }
 

@@ -44,7 +44,7 @@ export function renderProtocols(): string {
   });
 
   return pageTable(
-    ["protocol", "a freeze", "what it stops for other users", "what can still be taken"],
+    ["protocol", "a freeze", "loans and withdrawals that it stops for others", "what can still be taken"],
     rows,
   );
 }

@@ -199,6 +199,43 @@ describe("A lifted freeze", () => {
     expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
   });
 
+  it("W6 comes back on MetaMorpho if deposits reopen after the submitted cap was revoked", async () => {
+    const guarded = await openRow("metaMorpho");
+    const { vault, link, steth } = guarded.pool.world as WorldOf<"metaMorpho">;
+    const node = await startNode(guarded);
+    await node.setMarket(1, 0.3);
+
+    for (const act of [
+      () => vault.submitCap(link.params, 1),
+      () => vault.revokePendingCap(link.id),
+      () => vault.setSupplyQueue([steth.id]),
+    ]) {
+      await act();
+      await node.react();
+    }
+
+    expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
+  });
+
+  it("W6 comes back on a Vault V2 if a contract of an unknown kind has submitted the raise", async () => {
+    const guarded = await openRow("vaultV2");
+    const { vault, dao, link, raiseOf } = guarded.pool.world as WorldOf<"vaultV2">;
+    const curator = await guarded.connection.ethers.deployContract("Multicall3");
+    const data = raiseOf(link, 10n ** 12n);
+    await vault.setCurator(curator);
+
+    const node = await startNode(guarded);
+    await node.setMarket(1, 0.3);
+    await curator.aggregate3([
+      { target: vault, allowFailure: false, callData: vault.interface.encodeFunctionData("submit", [data]) },
+    ]);
+    await node.look(2 * 86_400);
+    await dao.sendTransaction({ to: vault, data });
+    await node.react();
+
+    expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
+  });
+
   it("W6 takes the pool's upgrade during a second freeze for no lifting", async () => {
     const { connection, guarded, pool, node, isFrozenAfter } = await aFreeze();
     const { configurator, upgrade } = pool.world as WorldOf<"comet">;
