@@ -141,7 +141,7 @@ export function encodeAggregate3(calls: readonly Call[]): Hex {
   return `${SELECTOR}${word(32)}${word(calls.length)}${offsets.join("")}${bodies.join("")}` as Hex;
 }
 
-interface CallResult {
+export interface CallResult {
   readonly ok: boolean;
   readonly data: Hex;
 }

@@ -232,6 +232,10 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
 
     it("leave it lifted after a restart, although the DAO has paused the supply again", async () => {
       await lift();
+
+      // Nodes would freeze BNB again while its price stays tripled.
+      await world.bnb.setPrice(300);
+      await mineBlocks(2);
       await govern("_setMintPaused", world.bnb.address, false);
       for (const { address } of world.pool.markets) await govern("_setBorrowPaused", address, false);
       await networkHelpers.mine(300, { interval: 12 });

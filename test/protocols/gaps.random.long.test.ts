@@ -28,11 +28,8 @@ async function findLastOrdered({ guardian, markets }: GuardedPool): Promise<numb
   return markets.findIndex(({ id }) => id === last?.args.marketId);
 }
 
-/**
- * Resolves with the number of liftings that were executed beside a gap that nobody had accepted.
- * @param hasOneLifting Where the same call lifts every freeze, a vote is about the asset for which the pool was frozen.
- */
-async function play(guarded: GuardedPool, seed: number, hasOneLifting: boolean): Promise<number> {
+/** Resolves with the number of liftings that were executed beside a gap that nobody had accepted. */
+async function play(guarded: GuardedPool, seed: number, row: string): Promise<number> {
   const dice = createDice(seed);
   const queueLifting = await addTimelock(guarded, seed % 2 === 0 ? "Compound" : "OpenZeppelin");
   const node = await startNode(guarded);
@@ -47,11 +44,19 @@ async function play(guarded: GuardedPool, seed: number, hasOneLifting: boolean):
       await node.setMarket(place, gaps[place] === null ? 1 : 0.3);
     },
     async vote(place: number): Promise<void> {
-      const gap = gaps[hasOneLifting ? await findLastOrdered(guarded) : place] ?? null;
+      // Where the same call lifts every freeze, a vote is about the asset for which the pool was frozen.
+      const gap = gaps[row === "comet" ? await findLastOrdered(guarded) : place] ?? null;
 
       // A vault refuses a submission that waits already.
       const execute = await queueLifting(place).catch(() => null);
-      if (execute !== null) votes.push({ gap, execute });
+      if (execute === null) return;
+      votes.push({ gap, execute });
+
+      // Here the submission itself is the lifting.
+      if (row === "metaMorpho") {
+        if (gap !== null) gap.isAccepted = true;
+        await node.react();
+      }
     },
     async execute(): Promise<void> {
       const [{ gap, execute }] = votes.splice(dice.between(0, votes.length - 1), 1) as [Vote];
@@ -90,7 +95,7 @@ async function play(guarded: GuardedPool, seed: number, hasOneLifting: boolean):
 describeRows("Random orders of two incidents, votes, executions and restarts", (open, name) => {
   it("W6 leave each gap that no vote has accepted frozen, or reported once the budget is spent", async () => {
     let riskyLiftings = 0;
-    for (const seed of SEEDS) riskyLiftings += await play(await open(), seed, name === "comet");
+    for (const seed of SEEDS) riskyLiftings += await play(await open(), seed, name);
 
     expect(riskyLiftings).to.be.above(0);
   });

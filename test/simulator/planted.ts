@@ -39,7 +39,11 @@ export const FAULTS = {
     by: "",
   },
   /** Nor is an order. */
-  "forgets-order": { file: "jobs/tripwires/freezes.ts", text: ".hash !== block.hash", by: ".hash === null" },
+  "forgets-order": {
+    file: "jobs/tripwires/freezes.ts",
+    text: "this.#put(watcher, asset, { ...note, frozen: null });",
+    by: "",
+  },
   /** The pool's own feed counts as a second price. */
   "counts-own-feed": { file: "jobs/tripwires/sources.ts", text: "if (said.isOwn)", by: "if (false)" },
   /** One source outvotes two. */

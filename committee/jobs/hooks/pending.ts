@@ -1,7 +1,7 @@
 import { quantity } from "../../chain/rpc.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { decodeResults, encodeAggregate3 } from "../../chain/views.ts";
-import type { Answers } from "../../chain/views.ts";
+import type { Answers, CallResult } from "../../chain/views.ts";
 import type { Call, View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 
@@ -18,7 +18,10 @@ export interface PendingDeps {
 const GAS = 1n << 24n;
 
 /** Makes calls one after the other in the next block, where they leave nothing behind. */
-export async function simulate(calls: readonly Call[], { rpc, contracts, signal }: PendingDeps) {
+export async function simulate(
+  calls: readonly Call[],
+  { rpc, contracts, signal }: PendingDeps,
+): Promise<CallResult[]> {
   const { multicall } = contracts;
   const data = encodeAggregate3(calls);
   const answer = await rpc.callPending({ to: multicall, data, gas: quantity(GAS) }, signal);
@@ -29,7 +32,7 @@ export async function simulate(calls: readonly Call[], { rpc, contracts, signal 
 /** Null for a view that is not answered. */
 export const decodeAnswers = <Views extends readonly View[] | []>(
   views: Views,
-  results: Awaited<ReturnType<typeof simulate>>,
+  results: readonly CallResult[],
 ) => results.map(({ ok, data }, index) => (ok ? views[index]?.decode(data) : null)) as Answers<Views>;
 
 export const readPending = async <Views extends readonly View[] | []>(views: Views, deps: PendingDeps) =>

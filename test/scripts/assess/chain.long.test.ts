@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { toQuantity } from "ethers";
+import { id, toQuantity } from "ethers";
 import { network } from "hardhat";
 import { readChain } from "../../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../../scripts/assess/files.ts";
@@ -30,7 +30,12 @@ async function aMarket(debts: readonly bigint[]) {
 
 const filterOf = ({ params }: Request) =>
   params[0] as { readonly fromBlock: string; readonly toBlock: string };
-const isSearch = (request: Request): boolean => request.method === "eth_getLogs";
+
+const SEIZURE = id("AbsorbCollateral(address,address,address,uint256,uint256)");
+
+/** The search for borrowers, and not that for the last day's write-offs. */
+const isSearch = ({ method, params }: Request): boolean =>
+  method === "eth_getLogs" && !JSON.stringify(params).includes(SEIZURE);
 
 describe("npx breakwater assess on a chain", () => {
   const folder = aFolder();
