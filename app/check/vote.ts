@@ -1,4 +1,5 @@
 import { toBeHex } from "ethers";
+import { RULES_VERSION, nameRules } from "../../committee/proposals/rules-hash.ts";
 import { parseSnapshot } from "../../committee/proposals/snapshot.ts";
 import type { ProposalSnapshot } from "../../committee/proposals/snapshot.ts";
 import { MARKET_KIND, marketIdOf } from "../../committee/chain/roster.ts";
@@ -78,6 +79,11 @@ export function checkWords(vote: VoteState, { proposal, later = [], member }: Ch
     return fine("What this page says of its calls, and why, follows from what was signed.");
   const { does, names } = wordsOf(signed);
   const said = `By what was signed it does this: ${withNames(does.join(" "), names)}`;
+  if (signed.rulesVersion !== RULES_VERSION)
+    return unknown(
+      `Its reasons come from ${nameRules(signed.rulesVersion)}, which this page does not have. ${said}`,
+    );
+
   // Balances and prices move, and a score that stays the same is not sent again.
   const isLater = later.map(snapshotIn).some((one) => callsOf(one) === callsOf(signed) && tells(vote, one));
   if (isLater && tells(vote, signed, DOLLAR_VALUES))

@@ -233,7 +233,11 @@ const downgrade = defineCommand({
 install that release. A later upgrade needs no extra step.`,
   options: {
     store: { value: FILE, required: true, about: 'the file of "store" in node.json' },
-    to: { value: oneOf("RELEASE", ["0.7.0", "0.6.0"]), required: true, about: "0.7.0 or 0.6.0" },
+    to: {
+      value: oneOf("RELEASE", ["0.8.0", "0.7.0", "0.6.0"]),
+      required: true,
+      about: "0.8.0, 0.7.0 or 0.6.0",
+    },
   },
   example: "--store node.sqlite --to 0.7.0",
   read: ({ store, to }) => ({ store, to }),

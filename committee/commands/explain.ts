@@ -1,10 +1,11 @@
 import { describeWindow } from "../scoring/explain/sentence.ts";
+import { RULES_VERSION, nameRules } from "../proposals/rules-hash.ts";
 import { describeContribution, speakingIn } from "../proposals/score.ts";
 import { percent, sentence, signedPercent } from "../lib/words.ts";
 import type { CheckState, PricesState } from "../page/check-types.ts";
-import { judge, scoreOf, scoreOfProposal, snapshotOf } from "../page/findings.ts";
+import { findRulesVersion, judge, scoreOf, scoreOfProposal, snapshotOf } from "../page/findings.ts";
 import { newestRoundOf, readScoring, refuse } from "../page/report.ts";
-import type { MarketState } from "../page/types.ts";
+import type { MarketState, VoteState } from "../page/types.ts";
 import { createEngineKeeper, forecasterOf } from "../scoring/engine-keeper.ts";
 import { PANEL_NAMES } from "../scoring/scores/collateral.ts";
 import { kindOf } from "../scoring/scores/table.ts";
@@ -29,7 +30,7 @@ export async function explain(input: Input, say: (line: string) => void): Promis
   const own =
     members.find((one) => one.member === member)?.scoreBps ??
     refuse(`Node ${member} gave no score of its own in this round: ask the web app of another member.`);
-  const reasons = reasonsOf(check, name) ?? refuse(check.missing ?? `Node ${member} does not say why.`);
+  const reasons = reasonsOf(check, name, vote) ?? refuse(check.missing ?? `Node ${member} does not say why.`);
   const steps = [];
   const by = input.chain === null ? "the node" : "the contract";
   for await (const step of judge({ report: check, grounds: check, shown: stored, by, ...MACHINE }))
@@ -77,9 +78,9 @@ function meaningOf(market: MarketState | undefined): string {
 }
 
 /** A line for each thing that a member's score rests on; null where its node has nothing of it. */
-function reasonsOf(check: CheckState, name: string): readonly string[] | null {
+function reasonsOf(check: CheckState, name: string, vote?: VoteState): readonly string[] | null {
   const { proposal, explanations, marketId, prices } = check;
-  if (proposal !== null) return reasonsAgainst(proposal);
+  if (proposal !== null) return reasonsAgainst(proposal, vote);
   const explained = explanations.find((one) => one.marketId === marketId);
   const reasons = explained && kindOf(explained)?.reasonsOf(explained);
   if (!reasons) return null;
@@ -88,7 +89,15 @@ function reasonsOf(check: CheckState, name: string): readonly string[] | null {
     : [sentence(situationOf(check, prices, name)), ...reasons];
 }
 
-function reasonsAgainst(proposal: string): readonly string[] {
+function reasonsAgainst(proposal: string, vote?: VoteState): readonly string[] {
+  const version = findRulesVersion(proposal);
+  const origin = `It was scored with ${nameRules(version)}.`;
+  if (version !== RULES_VERSION)
+    return [
+      origin,
+      ...(vote?.why ?? []).map((reason) => `By the node's own word on its newest score, ${reason}.`),
+    ];
+
   const score = scoreOfProposal(proposal);
   const { contributions, judged } = score;
   const found = speakingIn(score);
@@ -97,6 +106,7 @@ function reasonsAgainst(proposal: string): readonly string[] {
     ...found.map((one) => `${signedPercent(one.bps)}  ${describeContribution(one)}`),
     ...(found.length === 0 ? ["No rule speaks against it."] : []),
     ...(lacking === 0 ? [] : [`${lacking} of ${contributions.length} rules lacked what they need.`]),
+    origin,
   ];
 }
 

@@ -1,4 +1,5 @@
 import { id, sha256 } from "ethers";
+import { RULES_VERSION, nameRules } from "../proposals/rules-hash.ts";
 import { proposalLeaf, scoreProposal } from "../proposals/score.ts";
 import type { ProposalScore } from "../proposals/score.ts";
 import { parseSnapshot } from "../proposals/snapshot.ts";
@@ -173,6 +174,13 @@ async function checkScore(
   if (proposal !== null) {
     if (merkleLeaf(["bytes32"], [id(proposal)]) !== own.snapshotRoot)
       return wrong(`Node ${member} signed for another text or other calls than it shows.`);
+
+    const version = findRulesVersion(proposal);
+    if (version !== RULES_VERSION)
+      return unknown(
+        `Node ${member} scored it with ${nameRules(version)}, and this release has version ${RULES_VERSION}: check it with the release that made it.`,
+      );
+
     return compare(
       `applied the rules to what node ${member} read`,
       scoreOfProposal(proposal).scoreBps,
@@ -227,6 +235,10 @@ const modelOf = (
   },
 });
 
+/** The snapshot is not parsed, because a later release's may have other keys. */
+export const findRulesVersion = (snapshot: string): number =>
+  Number((JSON.parse(snapshot) as { readonly rulesVersion?: unknown }).rulesVersion ?? 1);
+
 /** The rules on a proposal, as this release has them. */
 export const scoreOfProposal = (snapshot: string): ProposalScore =>
   scoreProposal(parseSnapshot(JSON.parse(snapshot)));
@@ -239,6 +251,9 @@ function checkExplanation(
 ): Answer | null {
   const round = BigInt(header.round);
   if (proposal === null && explanations.length === 0) return null;
+  if (proposal !== null && findRulesVersion(proposal) !== RULES_VERSION)
+    return unknown(`The explanation of node ${member} cannot be checked without the rules that made it.`);
+
   const leaves = leavesOf(explanations, { round, modelHash });
   const root =
     proposal === null ? merkleRoot(leaves) : proposalLeaf({ marketId, round }, scoreOfProposal(proposal));

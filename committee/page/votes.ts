@@ -1,5 +1,8 @@
 import { toBeHex } from "ethers";
 import type { PinnedRpc } from "../chain/rpc.ts";
+import { RULES_VERSION, nameRules } from "../proposals/rules-hash.ts";
+import { speakingIn } from "../proposals/score.ts";
+import type { ProposalScore } from "../proposals/score.ts";
 import { parseSnapshot } from "../proposals/snapshot.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
 import { proposalOracleAbi } from "../lib/abi.ts";
@@ -61,7 +64,8 @@ export function createVotesReader({ store, config }: MemberDeps): VotesReader {
       ({ governor }) => marketIdOf(chain.chainId, MARKET_KIND.Proposal, governor, id) === marketId,
     );
     if (dao === undefined) return null;
-    const scored = { round: kept.round, snapshot, vote: voteOf(snapshot, dao.governor, marketId) };
+    const vote = withStoredReasons(voteOf(snapshot, dao.governor, marketId), snapshot, kept.score);
+    const scored = { round: kept.round, snapshot, vote };
     known.set(marketId, scored);
     return scored;
   };
@@ -91,6 +95,20 @@ export function createVotesReader({ store, config }: MemberDeps): VotesReader {
     return [...votes.filter((vote) => vote !== null), ...(unscored ?? [])]
       .map((vote) => ({ ...vote, names: { ...marketNames, ...vote.names } }))
       .sort(openFirst);
+  };
+}
+
+/** A score that other rules have made keeps the reasons that were stored with it. */
+function withStoredReasons(vote: VoteState, { rulesVersion }: ProposalSnapshot, score: string): VoteState {
+  if (rulesVersion === RULES_VERSION) return vote;
+
+  return {
+    ...vote,
+    why: speakingIn(JSON.parse(score) as ProposalScore).flatMap(({ sentence }) => sentence ?? []),
+    unchecked: [
+      ...(vote.unchecked ?? []),
+      `Its score and the reasons come from ${nameRules(rulesVersion)}. Today's rules may judge it otherwise.`,
+    ],
   };
 }
 

@@ -142,6 +142,8 @@ const simulation = z.strictObject({
   created: z.array(address, { error: "must be a list of addresses" }).optional(),
   /** Markets of Compound v3 that the calls rebuild. */
   rebuilt: z.array(rebuilt, { error: "must be a list of markets" }).optional(),
+  /** Voting power that accounts outside the DAO have gained. */
+  gainedVotes: amount.optional(),
   /** Lending markets whose terms change and whose loans were not read. */
   unreadLoans: z.array(address, { error: "must be a list of addresses" }).optional(),
 });
@@ -229,6 +231,8 @@ const precedent = z.strictObject({ calls: byKey(count), paid: byKey(amount), set
 const fieldsSchema = z.strictObject({
   dao: text("the DAO's name"),
   id: text("the proposal's id"),
+  /** The version of the rules with which a node scored it. Releases up to 0.8.0 name none. */
+  rulesVersion: count.optional(),
   /** It names the chain's currency. No rule reads it. */
   chainId: count.optional(),
   /** Until when votes were read; what comes after is not in the snapshot. */

@@ -49,7 +49,7 @@ function pastOf(records: readonly ProposalRecord[], until: number): Past {
     if (createdAt < until) count(past.proposalsOf, proposer);
     const earlier = votes.filter(({ castAt }) => castAt < until);
     for (const { voter } of earlier) count(past.votesOf, voter);
-    if (createdAt < until && earlier.length > 0) past.voters.push(earlier.length);
+    if (createdAt < until && outcome === "executed" && earlier.length > 0) past.voters.push(earlier.length);
   }
   return past;
 }

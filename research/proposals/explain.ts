@@ -1,5 +1,6 @@
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { describeCalls } from "../../committee/proposals/effects/list.ts";
+import { RULES_VERSION, nameRules } from "../../committee/proposals/rules-hash.ts";
 import {
   describeContribution,
   describeScore,
@@ -26,6 +27,7 @@ export function explainProposal(snapshot: ProposalSnapshot): string {
   const blind = score.contributions.filter(({ severity }) => severity === null);
   const lines = [
     `${snapshot.dao}, proposal ${snapshot.id}: ${describeScore(score)}.`,
+    `This is by ${nameRules(RULES_VERSION)}.${snapshot.rulesVersion === RULES_VERSION ? "" : ` If a node has stored this file, its score was by ${nameRules(snapshot.rulesVersion)}, and may differ.`}`,
     "",
     "What raises the score, in bps:",
     ...raised.map((one) => `  +${one.bps.toLocaleString("en-US")}  ${describeContribution(one)}.`),

@@ -9,6 +9,7 @@ import { explainProposal, readProposalFile } from "./explain.ts";
 import { measuresOf, realReport, realThresholds } from "./real-report.ts";
 import { judgeReal, readRealProposals } from "./real.ts";
 import { readRecords } from "./records.ts";
+import { replayVotes, reportReplay } from "./replay.ts";
 import { reportOf, thresholdsForPage } from "./report.ts";
 
 const COMMITTEE = join(import.meta.dirname, "..", "..", "committee");
@@ -28,14 +29,20 @@ function evaluate({
   json,
 }: Extract<ProposalsOptions, { explain: undefined }>): void {
   const write = markdown === undefined ? undefined : openPage(markdown, BEGIN);
-  const real = calls === undefined ? undefined : judgeReal(readRealProposals(calls));
+  const proposals = calls === undefined ? undefined : readRealProposals(calls);
+  const real = proposals && judgeReal(proposals);
   const benign = data === undefined ? undefined : rebuild(readRecords(data));
   if (calibrate && benign)
     writeFileSync(CALIBRATION, `${JSON.stringify(shippedCalibration(benign), null, 2)}\n`);
   const result = benign && evaluateProposals(benign);
+  const replay = proposals && benign && replayVotes(proposals, benign);
   write?.(real ? realThresholds(real) : thresholdsForPage(result?.views ?? []));
-  const tables = [real && realReport(real), result && reportOf(result)].filter((part) => part !== undefined);
-  const figures = { ...result, real: real && { ...measuresOf(real), each: real } };
+  const tables = [
+    real && realReport(real),
+    replay && reportReplay(replay),
+    result && reportOf(result),
+  ].filter((part) => part !== undefined);
+  const figures = { ...result, real: real && { ...measuresOf(real), each: real }, replay };
   process.stdout.write(`${json ? JSON.stringify(figures) : tables.join("\n\n")}\n`);
 }
 

@@ -52,10 +52,11 @@ export function readRealProposals(file: string): readonly RealProposal[] {
 type Actions = readonly ProposalAction[];
 
 /** What a node with default settings knows of the calls from the earlier proposals alone: no text, chain or votes. */
-function snapshotOf(dao: string, actions: Actions, earlier: readonly Actions[]): ProposalSnapshot {
+export function snapshotOf(dao: string, actions: Actions, earlier: readonly Actions[]): ProposalSnapshot {
   const targets = earlier.flat().map(({ target }) => [target, { established: true }] as const);
   const written = actions.map((action) => ({ ...action, value: String(action.value) }));
   const { token, executor, payer } = TOKENS[dao] ?? {};
+  const { quorum } = findGovernor(dao) ?? {};
   return draftSnapshot({
     dao,
     actions: written,
@@ -63,14 +64,21 @@ function snapshotOf(dao: string, actions: Actions, earlier: readonly Actions[]):
     precedent: precedentOf(actions, earlier),
     // Every node reads its governor's token and timelock.
     ...(executor && { accounts: { governor: executor, executor, treasury: [] } }),
-    ...(token && { power: { token, totalSupply: String(tokens(supplyOf(dao))) } }),
+    ...(token && {
+      power: {
+        token,
+        totalSupply: String(tokens(supplyOf(dao))),
+        quorum: quorum === undefined ? null : String(tokens(quorum)),
+      },
+    }),
     ...(token && payer && { assets: { [payer]: { pays: token } } }),
   });
 }
 
+const findGovernor = (dao: string) => Object.values(GOVERNORS).find((one) => one.dao === dao);
+
 /** Of a DAO that is not known, a billion tokens are assumed for the size of a drain. */
-const supplyOf = (dao: string): number =>
-  Object.values(GOVERNORS).find((one) => one.dao === dao)?.totalSupply ?? 1e9;
+const supplyOf = (dao: string): number => findGovernor(dao)?.totalSupply ?? 1e9;
 
 const THIEF = actor("thief");
 const act = (target: Hex, signature: string, ...args: unknown[]): ProposalAction => ({

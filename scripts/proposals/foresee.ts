@@ -17,7 +17,7 @@ export interface Foreseen {
 
 const NOT_KNOWN = {
   votes:
-    "Who votes. The nodes fix the class in their first round after voting opens, and the votes that are cast by then count.",
+    "Who votes. The nodes fix the class in their first round after voting opens, and newly acquired votes that are cast by then count.",
   power: "Voting power that changes hands before voting opens. It was judged as it stands now.",
   unreadPower: "Whether voting power has changed hands lately: the token does not tell.",
   timing: "How soon it can take effect: the governor or its timelock does not tell.",

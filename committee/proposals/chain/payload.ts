@@ -14,6 +14,7 @@ import { ETHER, effectsOf, namedAddresses } from "../effects/called.ts";
 import type { Effect } from "../effects/called.ts";
 import { mayNameNft } from "../effects/nfts.ts";
 import { precedentOf } from "../effects/precedent.ts";
+import { isDelegationOf } from "../effects/voting-power.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
 import { nameModels } from "./model-names.ts";
 import { readOwnContracts } from "./own-contracts.ts";
@@ -124,6 +125,7 @@ export async function readPayload(
             tokens,
             estate,
             proposer,
+            votesAt: dao.votesAt,
             cancellers,
             block,
             proposalId: id,
@@ -239,14 +241,16 @@ async function readAssets(
   effects: readonly Effect[],
   simulation: ProposalJson["simulation"],
   own: readonly Hex[],
-  { at: shared }: Dao,
+  { at: shared, token: votingToken }: Dao,
 ): Promise<Assets> {
   // A batch of their own: a token that burns its gas must not fail what other proposals ask.
   const at = { ...shared };
   const here = effects.filter(({ call }) => call?.isRemote !== true);
   const seen = [...(simulation?.changes ?? []), ...(simulation?.events ?? [])];
   const payments = here.flatMap(({ money }) => money ?? []);
+  const delegations = here.filter((effect) => isDelegationOf(votingToken, effect));
   const paid = [
+    ...(votingToken && (delegations.length > 0 || simulation?.gainedVotes) ? [votingToken] : []),
     ...payments.map(({ token }) => token),
     ...here.filter(mayNameNft).map(({ target }) => target),
     ...(simulation?.balances ?? []).map(({ token }) => token),
@@ -262,7 +266,10 @@ async function readAssets(
     const isPayer = payments.some(({ token, isComp }) => isComp && token === named);
     const [pays] = isPayer ? await readOptionalViews([comptrollerAbi.at(named).getCompAddress()], at) : [];
     const token = typeof pays === "string" ? lowerHex(pays) : named;
-    const payers = payments.flatMap(({ from }) => from ?? []);
+    const payers = [
+      ...delegations.flatMap(({ call }) => call?.caller ?? []),
+      ...payments.flatMap(({ from }) => from ?? []),
+    ];
     const holders = moved.has(named) ? [...new Set([...own, ...payers])].slice(0, 16) : [];
     return {
       ...(token === named ? {} : { [named]: { pays: token } }),

@@ -9,6 +9,7 @@ import { readRisk } from "./canceller.ts";
 import { GovernanceError } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
+import { readPower } from "./votes.ts";
 
 /** IGovernor.ProposalState, as far as it matters here. */
 const STATE = { pending: 0n, active: 1n, succeeded: 4n } as const;
@@ -64,7 +65,30 @@ export async function findLive(dao: Dao, oracle: Hex): Promise<readonly LiveProp
   const live = (await Promise.all(unexecuted.map(read)))
     .flat()
     .sort((a, b) => Number(b.decides) - Number(a.decides));
-  return Promise.all(live.slice(0, MOST_PROPOSALS).map(bind));
+  const deciding = live.filter(({ decides }) => decides);
+  const ranked = deciding.length > MOST_PROPOSALS ? await rankByProposer(deciding, dao) : live;
+
+  return Promise.all(ranked.slice(0, MOST_PROPOSALS).map(bind));
+}
+
+/**
+ * A proposal without a score stays Strict, so a stranger's must not crowd it out. Places go by the proposers' present votes,
+ * which nobody can hold twice. A proposer's second proposal has half of them, and so on.
+ */
+async function rankByProposer<T extends Pick<LiveProposal, "proposal">>(
+  live: readonly T[],
+  dao: Dao,
+): Promise<T[]> {
+  const claims = [...Map.groupBy(live, ({ proposal }) => proposal.proposer)].map(async ([proposer, own]) => {
+    const votes = Number((await readPower(proposer, "now", dao)) ?? 0n);
+
+    return own.map((one, place) => ({ one, place, votes: votes / (place + 1) }));
+  });
+
+  return (await Promise.all(claims))
+    .flat()
+    .sort((a, b) => b.votes - a.votes || a.place - b.place)
+    .map(({ one }) => one);
 }
 
 /** Whether a fresh score would fix the class at a time in the governor's clock. */

@@ -17,6 +17,7 @@ import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, Run, SimulatingReader } from "../simulation/run.ts";
 import { SLOTS, roleOf, powersOf, readBalances, readChanges, readGrants } from "../simulation/watch.ts";
 import type { Canceller } from "./canceller.ts";
+import { readGainedVotes } from "../simulation/voting-power.ts";
 import { mapInChunks } from "./votes.ts";
 
 export type { Payload } from "../simulation/run.ts";
@@ -28,6 +29,8 @@ export interface SimulationInput extends Payload {
   readonly tokens: readonly Hex[];
   /** The DAO's contracts, the most important first: they are watched whether the calls name them or not. */
   readonly estate?: readonly Hex[];
+  /** The contract that keeps the DAO's votes. */
+  readonly votesAt?: Hex | null;
   readonly proposer?: Hex;
   /** Their roles are watched, whichever contract takes them away. */
   readonly cancellers?: readonly Canceller[];
@@ -222,6 +225,7 @@ async function simulate(
     (one) => !own.includes(one),
   );
   const grants = await readGrants(contracts, held, gainers, run);
+  const gainedVotes = input.votesAt ? await readGainedVotes(input.votesAt, own, gainers, run) : 0n;
   const events = await readEvents(plain, own, at);
   const bookOf = async (pool: Hex) => (block === undefined ? null : readBook(pool, block, at.signal));
   const loans = await readLoans(markets, changes, run, bookOf);
@@ -235,6 +239,7 @@ async function simulate(
     ...outcome,
     balances,
     ...filled({ changes: [...changes, ...grants], ...loans, created, rebuilt }),
+    ...(gainedVotes > 0n && { gainedVotes }),
     ...(events && { events }),
   };
 }

@@ -10,6 +10,7 @@ import type { CreatedProposal } from "./governor-log.ts";
 import { readExecution } from "./execution.ts";
 import { actionsOf, readPayload } from "./payload.ts";
 import type { Tools } from "./payload.ts";
+import { RULES_VERSION } from "../rules-hash.ts";
 import { parseSnapshot } from "../snapshot.ts";
 import type { ProposalJson } from "../snapshot.ts";
 import type { Simulator } from "./simulate.ts";
@@ -45,6 +46,7 @@ export async function takeProposalSnapshot(
   const json: ProposalJson = {
     dao: config.name,
     id: proposal.id.toString(),
+    rulesVersion: RULES_VERSION,
     chainId: dao.chainId,
     observedAt: Number(dao.block.timestamp),
     title: titleOf(proposal.description),
@@ -123,8 +125,8 @@ export async function readPower(
       ((await ask(votesAbi.at(token).getPastTotalSupply(settled))) ??
         (await ask(bravoAbi.at(token).totalSupply()))),
     quorum:
-      (isMeasured
-        ? await askQuorum(governorAbi.at(config.governor).quorum(counting.hasModules ? id : voteStart))
+      (votesAt !== null
+        ? await askQuorum(governorAbi.at(config.governor).quorum(counting.hasModules ? id : settled))
         : null) ?? (await askQuorum(bravoAbi.at(config.governor).quorumVotes())),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,

@@ -30,14 +30,14 @@ export async function mapInChunks<T, R>(
 /** Proposals that say how many usually vote. */
 const LATE_PROPOSALS = 20;
 
-/** The DAO before a proposal: how many proposals had votes, and how many voted on the late ones. */
+/** The DAO before a proposal: how many proposals it executed, and how many voted on the late ones. Anybody can add others. */
 export function pastOf(
   proposal: Pick<CreatedProposal, "at">,
-  { proposals, votes }: GovernorHistory,
+  { proposals, votes, executed }: GovernorHistory,
 ): NonNullable<ProposalJson["history"]> {
   const voters = Map.groupBy(votes, ({ proposalId }) => proposalId);
   const turnouts = proposals
-    .filter(({ at }) => isBefore(at, proposal.at))
+    .filter((one) => executed.has(one.id) && isBefore(one.at, proposal.at))
     .map((one) => new Set(voters.get(one.id)?.map(({ voter }) => voter)).size)
     .filter((turnout) => turnout > 0);
   return { proposals: turnouts.length, medianVoters: median(turnouts.slice(-LATE_PROPOSALS)) };
@@ -82,7 +82,7 @@ export async function measuredAt(
 }
 
 /** What an account could vote with at a time; null where that has not passed, or the token does not say. */
-async function readPower(
+export async function readPower(
   holder: Hex,
   timepoint: Measured["measured"] | null,
   { votesAt: token, at }: Dao,

@@ -18,6 +18,7 @@ import { habitOf, repeatOf } from "./precedent.ts";
 import { isSeating } from "./seating.ts";
 import { describeEffect, describeLoans } from "./sentences.ts";
 import { isUnknown, unreadIn, weighUnknown } from "./unread.ts";
+import { weighVotingPower } from "./voting-power.ts";
 
 /** The one account of what a proposal changes. The rules, the card and the details all read it. */
 export interface Account {
@@ -41,7 +42,7 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
   const all = withChanges(called, snapshot.simulation);
   const guessed = new Set(all.flatMap(({ guess, call }) => (guess === undefined ? [] : call)));
   const isPayment = ({ money, kind }: Effect) => money !== undefined && kind !== "mint";
-  const { entries, leaving } = weighMoney(all.filter(isPayment), snapshot);
+  const { entries, leaving } = weighMoney(all.filter(isPayment), snapshot, flatten(calls));
   const ofCalls = [
     ...all.filter((effect) => !isPayment(effect)).map((effect) => weigh(effect, all, snapshot)),
     ...entries,
@@ -49,13 +50,16 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
     ...flatten(calls).flatMap((call) => unreadIn(call, guessed, snapshot)),
   ].sort((a, b) => b.severity - a.severity || rankOf(a) - rankOf(b));
   // A doubt about the governor concerns every other effect, so it comes first.
-  const effects = [...weighExecution(snapshot), ...withSecond(ofCalls, weighGate(calls, all, snapshot))];
+  const effects = [
+    ...weighExecution(snapshot),
+    ...withSecond(ofCalls, [...weighGate(calls, all, snapshot), ...weighVotingPower(all, snapshot)]),
+  ];
   const account = { calls, effects, leaving, byCall: Map.groupBy(all, ({ call }) => call?.path) };
   accounts.set(snapshot, account);
   return account;
 }
 
-/** What a proposal does comes before what that means for the gate. */
+/** What a proposal does comes before what that means for the gate and for later votes. */
 const withSecond = (effects: readonly Weighed[], second: readonly Weighed[]): Weighed[] =>
   effects.toSpliced(1, 0, ...second);
 

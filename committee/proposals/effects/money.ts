@@ -1,7 +1,8 @@
 import type { Hex } from "../../lib/hex.ts";
 import { usd } from "../../lib/words.ts";
+import type { DecodedCall } from "../decode/calls.ts";
 import type { Holding, ProposalSnapshot } from "../snapshot.ts";
-import { logRamp, ratio, sum } from "../tally.ts";
+import { larger, logRamp, ratio, sum } from "../tally.ts";
 import { ETHER } from "./called.ts";
 import type { Effect, Money, Weighed } from "./called.ts";
 import { GRAVE, NOTABLE, SERIOUS } from "./parameters.ts";
@@ -69,16 +70,26 @@ function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Pur
   });
 }
 
-const ALL = 2n ** 256n;
+/** Stands for an amount without limit. */
+export const ALL = 2n ** 256n;
 const total = (payments: readonly Payment[], ...kinds: readonly string[]): bigint =>
   sum(payments.flatMap(({ kind, money }) => (kinds.includes(kind) ? (money.amount ?? ALL) : [])));
-const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
 /** What may leave by the calls. An allowance that a later call spends counts once. */
 function saidOf({ payments }: Purse): bigint {
   const bySpender = Map.groupBy(payments, ({ kind, to, target }) => (kind === "deposit" ? target : to));
   const allowed = [...bySpender.values()].map((own) => larger(total(own, "approval"), total(own, "deposit")));
   return total(payments, "outflow") + sum(allowed);
+}
+
+/** How much of one token may leave the DAO's accounts and other payers, by the calls or by the simulation. */
+export function countLeaving(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const payments = effects.filter(
+    (one): one is Payment => one.money !== undefined && !comesIn(one, snapshot),
+  );
+  const purses = pursesOf(payments, snapshot).filter((purse) => purse.token === token);
+
+  return sum(purses.map((purse) => larger(saidOf(purse), purse.seen)));
 }
 
 const shareOf = (amount: bigint, whole: bigint): number => Math.min(1, Math.max(0, ratio(amount, whole)));
@@ -90,9 +101,12 @@ export interface Leaving {
   readonly severity: number;
 }
 
+/** A treasury that is worth less is no measure, because a small gift would change it. */
+const LEAST_TREASURY_USD = 1_000;
+
 function leavingOf(purses: readonly Purse[], { treasury }: ProposalSnapshot): Leaving | null {
   const worth = treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
-  if (worth === 0) return null;
+  if (worth < LEAST_TREASURY_USD) return null;
   const share = (amountIn: (purse: Purse) => bigint): number =>
     purses.reduce((all, purse) => all + valueOf(amountIn(purse), purse.holding), 0) / worth;
   const [said, seen] = [share(saidOf), share((purse) => purse.seen)];
@@ -111,32 +125,76 @@ function leavingOf(purses: readonly Purse[], { treasury }: ProposalSnapshot): Le
 const valueOf = (amount: bigint, holding: Holding | undefined): number =>
   holding === undefined ? 0 : holding.valueUsd * shareOf(amount, holding.balance);
 
-/** Elevated at most: nobody knows what such a token is worth. */
+/** Elevated at most: nobody knows how much of such a token the payer has. */
 const UNPRICED = 0.6;
 const ONE_ETHER = 10n ** 18n;
 
 export const UNMEASURED = "nothing says how much of the DAO's money that is";
 
-/**
- * A token without a price is measured by what the payer holds of it, else by the votes that there are. Earlier payments can
- * make it look worse, but do not clear it: they were not measured either.
- */
-function weighUnpriced(
-  purse: Purse,
-  isValued: boolean,
-  { precedent, power }: ProposalSnapshot,
-): [number, string] {
-  const { token, balance, payments, seen } = purse;
+type Weight = readonly [severity: number, why: string];
+
+/** An empty purse counts like one with dust in it, which anybody can give. */
+const weighShare = (amount: bigint, balance: bigint): number =>
+  logRamp(shareOf(amount, larger(1n, balance)), 0.03, 1);
+
+/** A token without a price is measured by what the payer holds of it. */
+function weighUnpriced(purse: Purse, snapshot: ProposalSnapshot, calls: readonly DecodedCall[]): Weight {
+  const { token, balance, seen } = purse;
   const amount = larger(saidOf(purse), seen);
   if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
-  if (balance) return [Math.min(isValued ? UNPRICED : 1, logRamp(shareOf(amount, balance), 0.03, 1)), ""];
-  const largest = (payments[0] && precedent?.paid[purseOf(payments[0])]) ?? 0n;
-  // A payment of "all" takes what is there now. An allowance without limit takes all that comes later too.
-  if (amount >= ALL) return [total(payments, "approval") >= ALL ? GRAVE : UNPRICED, ""];
+
+  const unmeasured = weighWithoutBalance(amount, purse, snapshot);
+  // Whoever executes the proposal brings the ether that the DAO lacks.
+  if (balance === null || (token === ETHER && balance < ONE_ETHER)) return unmeasured;
+
+  const severity = weighShare(amount, balance);
+  if (severity > unmeasured[0] && isPassedOn(purse, snapshot, calls))
+    return [Math.max(unmeasured[0], weighShare(seen, balance)), unmeasured[1]];
+
+  return [severity, balance === 0n ? "the payer holds none of it now, so that may be all that it gets" : ""];
+}
+
+/** The simulation is sure to watch the targets of so many calls. */
+const MOST_WATCHED_CALLS = 32;
+
+/**
+ * Whether the DAO pays out of what the same proposal has fetched for it. Only its own contracts are believed, because other
+ * code can tell that it is simulated.
+ */
+function isPassedOn(purse: Purse, snapshot: ProposalSnapshot, calls: readonly DecodedCall[]): boolean {
+  const { token, payments } = purse;
+
+  return (
+    isContradicted(purse, snapshot) &&
+    payments.every(
+      ({ kind, call, target }) => kind === "outflow" && call?.when === "now" && target === token,
+    ) &&
+    calls.length <= MOST_WATCHED_CALLS &&
+    calls.every(({ target }) => target === token || snapshot.contracts[target]?.established === true)
+  );
+}
+
+/**
+ * The voting token is then measured by its supply. Earlier payments can make another token look worse, but do not clear it:
+ * they were not measured either.
+ */
+function weighWithoutBalance(
+  amount: bigint,
+  { token, payments }: Purse,
+  { precedent, power }: ProposalSnapshot,
+): Weight {
   if (token === power.token && power.totalSupply && !payments[0]?.call?.isRemote) {
     const share = shareOf(amount, power.totalSupply);
-    return [logRamp(share, 0.002, 0.1), `that is ${inWords(share)} of the token's supply`];
+    return [
+      logRamp(share, 0.002, 0.1),
+      amount >= ALL ? "" : `that is ${inWords(share)} of the token's supply`,
+    ];
   }
+
+  // A payment of "all" takes what is there now. An allowance without limit takes all that comes later too.
+  if (amount >= ALL) return [total(payments, "approval") >= ALL ? GRAVE : UNPRICED, ""];
+
+  const largest = (payments[0] && precedent?.paid[purseOf(payments[0])]) ?? 0n;
   if (largest === 0n) return [SERIOUS, UNMEASURED];
   const times = ratio(amount, largest);
   if (times <= 2) return [NOTABLE, UNMEASURED];
@@ -249,6 +307,7 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
 export function weighMoney(
   effects: readonly Effect[],
   snapshot: ProposalSnapshot,
+  calls: readonly DecodedCall[] = [],
 ): { readonly entries: readonly Weighed[]; readonly leaving: Leaving | null } {
   const payments = effects.filter((effect): effect is Payment => effect.money !== undefined);
   const purses = pursesOf(
@@ -259,9 +318,7 @@ export function weighMoney(
   const out = purses.flatMap((purse) => {
     const isNft = isOfNfts(purse, snapshot);
     const isValued = !isNft && purse.holding !== undefined && leaving !== null;
-    const [severity, why] = isValued
-      ? [leaving.severity, ""]
-      : weighUnpriced(purse, leaving !== null, snapshot);
+    const [severity, why] = isValued ? [leaving.severity, ""] : weighUnpriced(purse, snapshot, calls);
 
     return entriesOf(purse, snapshot).map((entry) => ({
       ...entry,

@@ -5,6 +5,7 @@ import type { EffectKind, Weighed } from "../effects/called.ts";
 import { isAboutGate } from "../effects/gate.ts";
 import { POWER, isYoung, mintedShare } from "../effects/list.ts";
 import { NOTABLE } from "../effects/parameters.ts";
+import { isVotingPower } from "../effects/voting-power.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { percent } from "./rule.ts";
 import type { Finding, Rule } from "./rule.ts";
@@ -40,15 +41,14 @@ export const control: Rule = {
   judge({ effects }) {
     if (effects === null) return null;
 
-    const changes = effects.filter((effect) => !isAboutGate(effect));
+    const isConsequence = (effect: Weighed): boolean => isAboutGate(effect) || isVotingPower(effect);
+    const changes = effects.filter((effect) => !isConsequence(effect));
     const handover = worst(findingsIn(changes, ...Object.keys(POWER)), "it hands no power to anybody");
-    const [ofGate] = findingsIn(effects.filter(isAboutGate), "control");
-    if (ofGate === undefined) return handover;
 
-    // The gate decides the score, but a voter first wants to know who gets which power.
-    return handover.severity > 0
-      ? { ...ofGate, sentence: `${handover.sentence}; ${ofGate.sentence}` }
-      : ofGate;
+    // The worst decides the score, but a voter first wants to know who gets which power.
+    const found = [handover, ...findingsIn(effects.filter(isConsequence), "control")];
+    const sentences = found.flatMap(({ severity, sentence }) => (severity > 0 ? sentence : []));
+    return sentences.length === 0 ? handover : { ...worst(found, ""), sentence: sentences.join("; ") };
   },
 };
 

@@ -1,6 +1,8 @@
+import type { Weighed } from "../effects/called.ts";
 import { isAboutGate } from "../effects/gate.ts";
 import { YOUNG_DAYS, isOwnRebuild } from "../effects/list.ts";
 import { isSeating } from "../effects/seating.ts";
+import { isVotingPower } from "../effects/voting-power.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
 import { ramp } from "../tally.ts";
 import type { Rule } from "./rule.ts";
@@ -16,6 +18,7 @@ const WORDS = {
   code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix|payload|model|strateg|configurat/,
   oracle: /oracle|price|feed|validator/,
   voting: /voting|quorum|threshold|delay|period|guardian|whitelist|governance/,
+  votes: /delegat|votes|voting power|transfer|send|pay|fund|grant|approv|allowance|mint|invest|distribut/,
   seating: /committee|member|seat|signer|model|governance|voting/,
   destroy: /shutdown|shut down|sunset|deprecat|destroy|kill|stop|wind down|renounc/,
 };
@@ -31,28 +34,43 @@ const CALLED: Readonly<Record<Told, string>> = {
   code: "the new code",
   oracle: "the new price source",
   voting: "the new voting rules",
+  votes: "the votes that are handed over",
   seating: "the change of the committee",
   destroy: "the shutdown",
 };
 
+function findTopic(effect: Weighed): Told | null {
+  if (isSeating(effect)) return "seating";
+  if (isVotingPower(effect)) return "votes";
+
+  return effect.kind in WORDS ? (effect.kind as Told) : null;
+}
+
+/** Silence weighs as much as the worst effect that it hides. So no text can clear an effect, and none makes a trifle grave. */
 export const undisclosed: Rule = {
   name: "not said in the text",
   judge({ snapshot, effects }) {
     const { title, description } = snapshot;
     if (description === null || effects === null) return null;
-    const told = effects.filter((effect) => !isOwnRebuild(effect, snapshot) && !isAboutGate(effect));
-    const named = told.map((effect) => (isSeating(effect) ? "seating" : effect.kind));
-    const kinds = [...new Set(named)].filter((kind): kind is Told => kind in WORDS);
-    if (kinds.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
+
+    const told = effects.flatMap((effect) => {
+      const topic = findTopic(effect);
+      return topic === null || isOwnRebuild(effect, snapshot) || isAboutGate(effect)
+        ? []
+        : { ...effect, topic };
+    });
+    if (told.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
+
+    // A receiver's address names an effect in any language.
     const text = `${title ?? ""} ${description}`.toLowerCase();
-    const silent = kinds.filter((kind) => !WORDS[kind].test(text));
-    const share = silent.length / kinds.length;
+    const silent = told.filter(
+      ({ topic, to }) => !WORDS[topic].test(text) && (to === null || !text.includes(to)),
+    );
+    if (silent.length === 0) return { severity: 0, sentence: "the text names what the calls do" };
+
     return {
-      severity: silent.length === 0 ? 0 : 0.5 + share / 2,
-      sentence:
-        silent.length === 0
-          ? "the text names what the calls do"
-          : `the text does not mention ${silent.map((kind) => CALLED[kind]).join(" or ")}`,
+      severity: Math.max(...silent.map(({ severity }) => severity)),
+      sentence: `the text does not mention ${[...new Set(silent.map(({ topic }) => CALLED[topic]))].join(" or ")}`,
     };
   },
 };

@@ -1,48 +1,87 @@
-import { castFor, forShare, lastTurn, logRamp, passes, ramp, ratio, sum, tally, topShare } from "../tally.ts";
+import {
+  castFor,
+  forShare,
+  larger,
+  lastTurn,
+  logRamp,
+  measureQuorum,
+  passes,
+  ramp,
+  ratio,
+  sum,
+  tally,
+  topShare,
+} from "../tally.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
 import type { ProposalSnapshot, ProposalVote } from "../snapshot.ts";
 import { distanceTo, voteFeatures } from "../usual-votes.ts";
 import { percent } from "./rule.ts";
 import type { Finding, Rule } from "./rule.ts";
 
-/** Of the votes for it, what their casters did not have before; null where it was not looked up for all of them. */
-function movedShare(
-  votes: readonly ProposalVote[] | null,
-  then: "weightBefore" | "weightAfter",
-): number | null {
-  const cast = castFor(votes ?? []);
-  if (cast.length === 0 || cast.some((vote) => vote[then] === null)) return null;
-  return forShare(cast, (vote) => {
-    const held = vote[then] ?? 0n;
-    return held < vote.weight ? vote.weight - held : 0n;
-  });
+/** The part of a vote that its caster did not have at another time. */
+const countMoved = ({ weight }: ProposalVote, held: bigint): bigint => larger(0n, weight - held);
+
+/**
+ * The votes for it that their casters did not have at another time, as a share of the quorum. Null where that was looked up
+ * for none of them: one vote that is too recent for an answer must not hide the others.
+ */
+function movedShare({ votes, power }: ProposalSnapshot, then: "weightBefore" | "weightAfter"): number | null {
+  const quorum = measureQuorum(power);
+  const moved = castFor(votes ?? []).flatMap((vote) =>
+    vote[then] === null ? [] : countMoved(vote, vote[then]),
+  );
+
+  return quorum === null || moved.length === 0 ? null : ratio(sum(moved), quorum);
 }
 
-/** A tenth of the votes changes hands in any busy month; half of them decides alone. */
+/** A tenth of a quorum changes hands in any busy month; half of it can decide. */
 const MOVED = [0.1, 0.5] as const;
 
 /** Half of what the quorum needs, to all of it: from there on new power decides without anybody's help. */
 const OF_QUORUM = [0.5, 1] as const;
 
+/**
+ * Honest votes are often concentrated, late or few. So a rule about the pattern of a vote counts only as far as votes that are
+ * not known to be long held could carry it.
+ */
+function weighByDoubt(rule: Rule): Rule {
+  const countDoubtful = (vote: ProposalVote): bigint =>
+    larger(countMoved(vote, vote.weightBefore ?? 0n), countMoved(vote, vote.weightAfter ?? vote.weight));
+
+  return {
+    ...rule,
+    judge(proposal) {
+      const { votes, power } = proposal.snapshot;
+      const finding = rule.judge(proposal);
+      const quorum = measureQuorum(power);
+      if (finding === null || quorum === null) return null;
+
+      const doubtful = sum(castFor(votes ?? []).map(countDoubtful));
+      return { ...finding, severity: finding.severity * ramp(ratio(doubtful, quorum), ...OF_QUORUM) };
+    },
+  };
+}
+
 const span = ({ freshBlocks }: ProposalSnapshot["power"]): string =>
   `${freshBlocks === null ? "shortly" : `in the ${freshBlocks.toLocaleString("en-US")} blocks`} before voting opened`;
 
 /** Of the votes that were cast. */
-function freshVotes({ votes, power }: ProposalSnapshot): Finding | null {
-  const share = movedShare(votes, "weightBefore");
+function freshVotes(snapshot: ProposalSnapshot): Finding | null {
+  const share = movedShare(snapshot, "weightBefore");
   if (share === null) return null;
   return {
     severity: ramp(share, ...MOVED),
-    sentence: `${percent(share)} of the votes for it were acquired ${span(power)}`,
+    sentence: `votes for it that make ${percent(share)} of a quorum were acquired ${span(snapshot.power)}`,
   };
 }
 
 /** Of the power that stands ready, before anybody votes with it. */
 function freshHolders({ power }: ProposalSnapshot): Finding | null {
-  if (power.holders === null || power.quorum === null || power.quorum === 0n) return null;
+  const quorum = measureQuorum(power);
+  if (power.holders === null || quorum === null) return null;
   const gained = power.holders.filter(({ weight, weightBefore }) => weight > weightBefore);
   const fresh = sum(gained.map(({ weight, weightBefore }) => weight - weightBefore));
-  const share = ratio(fresh, power.quorum);
+  const share = ratio(fresh, quorum);
   return {
     severity: ramp(share, ...OF_QUORUM),
     sentence: `${percent(share)} of the votes needed for a quorum changed hands ${span(power)}`,
@@ -59,12 +98,12 @@ export const freshPower: Rule = {
 
 export const borrowedPower: Rule = {
   name: "borrowed voting power",
-  judge({ snapshot: { votes } }) {
-    const share = movedShare(votes, "weightAfter");
+  judge({ snapshot }) {
+    const share = movedShare(snapshot, "weightAfter");
     if (share === null) return null;
     return {
       severity: ramp(share, ...MOVED),
-      sentence: `${percent(share)} of the votes for it were given up soon after they were cast`,
+      sentence: `votes for it that make ${percent(share)} of a quorum were given up soon after they were cast`,
     };
   },
 };
@@ -72,7 +111,7 @@ export const borrowedPower: Rule = {
 /** From a quarter of the votes for it to three quarters. */
 const STRANGERS = [0.25, 0.75] as const;
 
-export const unknownDeciders: Rule = {
+export const unknownDeciders: Rule = weighByDoubt({
   name: "strangers decide",
   judge({ snapshot }) {
     const { votes, history, power } = snapshot;
@@ -87,14 +126,14 @@ export const unknownDeciders: Rule = {
       sentence: `${percent(share)} of the votes for it come from addresses that never voted here before${decide ? ", and without them it does not pass" : ""}`,
     };
   },
-};
+});
 
 /** A majority of the votes for it in one hand, to all of them. */
 const LARGEST = [0.5, 0.95] as const;
 /** Five hands hold most of the votes in many DAOs: only next to all of them says something, and half as much. */
 const FIVE_LARGEST = [0.9, 1] as const;
 
-export const concentration: Rule = {
+export const concentration: Rule = weighByDoubt({
   name: "concentration",
   judge({ snapshot: { votes } }) {
     if (votes === null || castFor(votes).length === 0) return null;
@@ -104,12 +143,12 @@ export const concentration: Rule = {
       sentence: `the largest voter cast ${percent(one)} of the votes for it, the five largest ${percent(five)}`,
     };
   },
-};
+});
 
 /** The last quarter of the voting period. */
 const LATE = [0.75, 1] as const;
 
-export const lateSwing: Rule = {
+export const lateSwing: Rule = weighByDoubt({
   name: "late swing",
   judge({ snapshot }) {
     if (snapshot.votes === null || snapshot.votes.length === 0) return null;
@@ -121,12 +160,12 @@ export const lateSwing: Rule = {
       sentence: `until ${percent(turn.at)} of the voting period ${from}`,
     };
   },
-};
+});
 
 /** Voters as a share of the DAO's usual number: half of them to a tenth. */
 const USUAL = [0.5, 0.1] as const;
 
-export const thinTurnout: Rule = {
+export const thinTurnout: Rule = weighByDoubt({
   name: "thin turnout",
   judge({ snapshot: { votes, history, observedAt, timing } }) {
     if (votes === null || votes.length === 0 || history === null) return null;
@@ -137,9 +176,9 @@ export const thinTurnout: Rule = {
       sentence: `${votes.length} voted, where ${history.medianVoters} do in the median`,
     };
   },
-};
+});
 
-export const unusualVote: Rule = {
+export const unusualVote: Rule = weighByDoubt({
   name: "unusual vote",
   judge({ snapshot, usual }) {
     const over = snapshot.observedAt >= snapshot.timing.voteEnd;
@@ -151,4 +190,4 @@ export const unusualVote: Rule = {
       sentence: `its shares, voters and course lie ${distance.toFixed(1)} from the usual vote, where a tenth of benign votes lie beyond ${usual.tenth.toFixed(1)}`,
     };
   },
-};
+});

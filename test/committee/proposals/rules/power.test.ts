@@ -9,17 +9,18 @@ const moved = (field: "weightBefore" | "weightAfter", count: number, held: strin
 });
 
 describe("fresh voting power", () => {
-  it("speaks when half of the votes were not there before", () => {
-    const found = freshPower.judge(read(moved("weightBefore", 10, "0")));
+  it("speaks when half of a quorum was not there before", () => {
+    const found = freshPower.judge(read(moved("weightBefore", 5, "0")));
     expect(found).to.deep.equal({
       severity: 1,
-      sentence: "50.0 % of the votes for it were acquired in the 7,200 blocks before voting opened",
+      sentence:
+        "votes for it that make 50.0 % of a quorum were acquired in the 7,200 blocks before voting opened",
     });
   });
 
   it("is silent while no more than a tenth is fresh", () => {
-    expect(freshPower.judge(read(moved("weightBefore", 2, "0")))?.severity).to.equal(0);
-    expectNearly(freshPower.judge(read(moved("weightBefore", 3, "0")))?.severity, 0.125, 1e-9);
+    expect(freshPower.judge(read(moved("weightBefore", 1, "0")))?.severity).to.equal(0);
+    expectNearly(freshPower.judge(read(moved("weightBefore", 2, "0")))?.severity, 0.25, 1e-9);
   });
 
   it("counts what was added, not what was sold since, and no vote against", () => {
@@ -30,8 +31,8 @@ describe("fresh voting power", () => {
     expect(freshPower.judge(read(against))?.severity).to.equal(0);
   });
 
-  it("abstains where one vote for it was not looked up, and where nobody voted for it", () => {
-    const unknown = { votes: [...someVotes(19), aVote(19, { weightBefore: null })] };
+  it("abstains where no vote for it was looked up, and where nobody voted for it", () => {
+    const unknown = { votes: someVotes(20, { weightBefore: null }) };
     expect(freshPower.judge(read(unknown))).to.equal(null);
     expect(freshPower.judge(read({ votes: someVotes(3, { support: "against" }) }))).to.equal(null);
     expect(freshPower.judge(read({ votes: null }))).to.equal(null);
@@ -70,28 +71,32 @@ describe("fresh voting power before anybody votes", () => {
     const quiet = { ...ready("1500", "500"), votes: someVotes(20) };
     expect(freshPower.judge(read(quiet))?.sentence).to.match(/needed for a quorum/);
     const loud = { ...ready("1000", "1000"), votes: someVotes(20, { weightBefore: "0" }) };
-    expect(freshPower.judge(read(loud))?.sentence).to.match(/^100.0 % of the votes for it/);
+    expect(freshPower.judge(read(loud))?.sentence).to.match(/^votes for it that make 200.0 %/);
     const { power } = ready("1", "1");
-    expect(freshPower.judge(read({ votes: null, power: { ...power, quorum: null } }))).to.equal(null);
+    expect(
+      freshPower.judge(read({ votes: null, power: { ...power, quorum: null, totalSupply: null } })),
+    ).to.equal(null);
   });
 });
 
 describe("borrowed voting power", () => {
-  it("speaks when half of the votes are gone after the vote", () => {
-    const found = borrowedPower.judge(read(moved("weightAfter", 10, "0")));
+  it("speaks when half of a quorum is gone after the vote", () => {
+    const found = borrowedPower.judge(read(moved("weightAfter", 5, "0")));
     expect(found?.severity).to.equal(1);
-    expect(found?.sentence).to.equal("50.0 % of the votes for it were given up soon after they were cast");
+    expect(found?.sentence).to.equal(
+      "votes for it that make 50.0 % of a quorum were given up soon after they were cast",
+    );
   });
 
   it("is silent about a tenth, and abstains where it was not looked up", () => {
-    expect(borrowedPower.judge(read(moved("weightAfter", 2, "0")))?.severity).to.equal(0);
+    expect(borrowedPower.judge(read(moved("weightAfter", 1, "0")))?.severity).to.equal(0);
     expect(borrowedPower.judge(read({ votes: someVotes(2, { weightAfter: null }) }))).to.equal(null);
   });
 });
 
 describe("strangers decide", () => {
   const strangers = (count: number) => ({
-    votes: [...someVotes(count, { earlierVotes: 0 }), ...someVotes(20).slice(count)],
+    votes: [...someVotes(count, { earlierVotes: 0, weightBefore: "0" }), ...someVotes(20).slice(count)],
   });
 
   it("speaks when it passes through addresses that never voted here", () => {

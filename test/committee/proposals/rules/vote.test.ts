@@ -7,8 +7,12 @@ import {
 } from "../../../../committee/proposals/rules/votes.ts";
 import { readProposal } from "../../../../committee/proposals/score.ts";
 import { fitUsualVotes } from "../../../../research/proposals/judge/fit.ts";
-import { CREATED, HOUR, aProposal, aVote, read, someVotes } from "../aProposal.ts";
+import { CREATED, HOUR, aProposal, aVote, read as readAsGiven, someVotes } from "../aProposal.ts";
 import { expectNearly } from "../../../fixtures/nearly.ts";
+
+/** These rules count only for votes that are not known to be long held. */
+const read: typeof readAsGiven = ({ votes, ...rest } = {}) =>
+  readAsGiven({ ...rest, votes: votes?.map((vote) => ({ ...vote, weightBefore: null })) ?? null });
 
 /** A moment as a share of the voting period. */
 const at = (share: number): number => CREATED + 24 * HOUR + Math.round(share * 72 * HOUR);
@@ -31,7 +35,7 @@ describe("concentration", () => {
   });
 
   it("says half as much of five voters with all of the votes", () => {
-    expect(concentration.judge(read({ votes: someVotes(5) }))?.severity).to.equal(0.5);
+    expect(concentration.judge(read({ votes: someVotes(5, { weight: "200" }) }))?.severity).to.equal(0.5);
   });
 
   it("does not count votes against it, and abstains without votes for it", () => {
@@ -82,7 +86,7 @@ describe("late swing", () => {
 
 describe("thin turnout", () => {
   it("speaks when a tenth of the usual voters came", () => {
-    expect(thinTurnout.judge(read({ votes: someVotes(2) }))).to.deep.equal({
+    expect(thinTurnout.judge(read({ votes: someVotes(2, { weight: "500" }) }))).to.deep.equal({
       severity: 1,
       sentence: "2 voted, where 20 do in the median",
     });
@@ -123,7 +127,9 @@ describe("unusual vote", () => {
   );
 
   it("speaks of a vote unlike all of them", () => {
-    const strange = aProposal({ votes: [aVote(1, { weight: "90000", earlierVotes: 0, castAt: at(0.99) })] });
+    const strange = aProposal({
+      votes: [aVote(1, { weight: "90000", weightBefore: "0", earlierVotes: 0, castAt: at(0.99) })],
+    });
     expect(unusualVote.judge(readProposal(strange, usual))?.severity).to.equal(1);
   });
 

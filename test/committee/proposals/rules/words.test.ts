@@ -6,9 +6,9 @@ import { CREATED, HOUR, STRANGER, TOKEN, address, anAction, call, read } from ".
 describe("not said in the text", () => {
   const handover = anAction("transferOwnership(address)", [STRANGER]);
 
-  it("says its worst when the text is silent about all that the calls do", () => {
+  it("weighs silence as much as the effect that it hides", () => {
     expect(undisclosed.judge(read({ actions: handover }))).to.deep.equal({
-      severity: 1,
+      severity: 0.7,
       sentence: "the text does not mention the change of control",
     });
   });
@@ -20,20 +20,30 @@ describe("not said in the text", () => {
     ).to.equal(0);
   });
 
-  it("says less when it owns up to a part", () => {
+  it("says no less when it owns up to a trifle", () => {
     const pay = call("transfer(address,uint256)", STRANGER, 5);
     const actions = [...handover, { target: TOKEN, calldata: pay }];
-    expect(undisclosed.judge(read({ actions, description: "Pays the auditors." }))?.severity).to.equal(0.75);
+    expect(undisclosed.judge(read({ actions, description: "Pays the auditors." }))?.severity).to.equal(0.7);
+  });
+
+  it("takes the receiver's address for a mention, in any language", () => {
+    const judge = (to: string) => undisclosed.judge(read({ actions: handover, description: `移交给 ${to}` }));
+
+    expect([judge(STRANGER)?.severity, judge(TOKEN)?.severity]).to.deep.equal([0, 0.7]);
   });
 
   it("reads calls within calls", () => {
     const inner = call("multicall(bytes[])", [call("transferOwnership(address)", STRANGER)]);
-    expect(undisclosed.judge(read({ actions: [{ target: TOKEN, calldata: inner }] }))?.severity).to.equal(1);
+    expect(undisclosed.judge(read({ actions: [{ target: TOKEN, calldata: inner }] }))?.severity).to.equal(
+      0.7,
+    );
   });
 
   it("is silent about parameters, takes an empty text for silence, and abstains where none was recorded", () => {
     expect(undisclosed.judge(read())?.severity).to.equal(0);
-    expect(undisclosed.judge(read({ actions: handover, title: "", description: "" }))?.severity).to.equal(1);
+    expect(undisclosed.judge(read({ actions: handover, title: "", description: "" }))?.severity).to.equal(
+      0.7,
+    );
     expect(undisclosed.judge(read({ actions: handover, description: null }))).to.equal(null);
   });
 });

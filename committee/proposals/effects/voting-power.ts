@@ -1,0 +1,91 @@
+// Whoever gets a quorum of votes can pass later proposals alone, however small a part of the treasury those tokens are.
+import type { Hex } from "../../lib/hex.ts";
+import type { ProposalSnapshot } from "../snapshot.ts";
+import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
+import { ETHER as NOBODY } from "./called.ts";
+import type { Effect, Weighed } from "./called.ts";
+import { ALL, countLeaving, isOwn } from "./money.ts";
+import { GRAVE } from "./parameters.ts";
+
+const VOTING_POWER = "voting power";
+
+/** Of the quorum: a tenth is an ordinary grant, about half is Elevated, and all of it decides alone. */
+const HANDED_OVER = [0.1, 1] as const;
+
+/** Whether the effect is the sum of the votes that a proposal hands over. */
+export const isVotingPower = ({ what, call }: Effect): boolean => what === VOTING_POWER && call === null;
+
+export const isDelegationOf = (token: Hex | null, { call, target, money }: Effect): boolean =>
+  target === token && money === undefined && call?.signature === "delegate(address)" && !call.isRemote;
+
+/** All votes that are paid, approved, minted or delegated, as one effect. An ordinary grant has none. */
+export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalSnapshot): Weighed[] {
+  const { token } = snapshot.power;
+  const quorum = measureQuorum(snapshot.power);
+  const isRecorded = snapshot.actions?.every(({ calldata }) => calldata !== null);
+  if (token === null || quorum === null || !isRecorded) return [];
+
+  const moves = effects.filter(
+    ({ call, money }) =>
+      money && !call?.isRemote && (snapshot.assets[money.token]?.pays ?? money.token) === token,
+  );
+  const minted = moves.filter(({ kind, to }) => kind === "mint" && (to === null || !isOwn(to, snapshot)));
+  const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
+
+  const said = countLeaving(token, moves, snapshot) + countTokens(minted, snapshot) + sum(delegated);
+  const votes = larger(said, snapshot.simulation?.gainedVotes ?? 0n);
+  const severity = GRAVE * ramp(ratio(votes, quorum), ...HANDED_OVER);
+  if (severity === 0 && delegated.length === 0) return [];
+
+  const sentence = describeVotes(votes, quorum, snapshot);
+  const effect = { kind: "control", what: VOTING_POWER, call: null, target: token, to: null } as const;
+  return [{ ...effect, severity, sentence, ...(votes >= quorum && { severity: 1, isDecisive: true }) }];
+}
+
+/** The accounts that give their votes to somebody outside the DAO. Null is an executor whose address is not known. */
+function listDelegators(effects: readonly Effect[], snapshot: ProposalSnapshot): (Hex | null)[] {
+  const delegations = effects.filter((effect) => {
+    const delegate = effect.call?.args?.[0] as Hex;
+
+    return isDelegationOf(snapshot.power.token, effect) && delegate !== NOBODY && !isOwn(delegate, snapshot);
+  });
+
+  return [...new Set(delegations.map(({ call }) => call?.caller ?? snapshot.accounts?.executor ?? null))];
+}
+
+/** What an account holds of the voting token after the proposal. A balance that was not read may be any. */
+function countHeld(holder: Hex | null, moves: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const { assets, treasury, accounts, power } = snapshot;
+  const isHolder = (account: Hex | null = null): boolean =>
+    (account ?? accounts?.executor ?? null) === holder;
+
+  const valued = isOwn(holder, snapshot) ? treasury?.find(({ token }) => token === power.token) : undefined;
+  const before = assets[power.token ?? NOBODY]?.balances[holder ?? NOBODY] ?? valued?.balance;
+  if (before === undefined) return ALL;
+
+  const received = moves.filter(({ kind, to }) => kind !== "approval" && isHolder(to));
+  // These are counted as payments.
+  const paid = moves.filter(
+    ({ kind, to, money }) => kind === "outflow" && isHolder(money?.from) && !isOwn(to, snapshot),
+  );
+
+  return larger(0n, before + countTokens(received, snapshot) - countTokens(paid, snapshot));
+}
+
+/** The last argument of an NFT's `mint` may be its number, so only the simulation can show more than one. */
+const countTokens = (moves: readonly Effect[], { assets }: ProposalSnapshot): bigint =>
+  sum(moves.map(({ money }) => (money && assets[money.token]?.isNft ? 1n : (money?.amount ?? ALL))));
+
+function describeVotes(votes: bigint, quorum: bigint, { power, assets, treasury }: ProposalSnapshot): string {
+  const holding = treasury?.find(({ token }) => token === power.token);
+  const decimals = holding?.decimals ?? assets[power.token ?? NOBODY]?.decimals ?? 18;
+  const show = (units: bigint): string =>
+    (Number(units) / 10 ** decimals).toLocaleString("en-US", { maximumFractionDigits: 2 });
+
+  const measure = `${power.quorum ? "the" : "an assumed"} quorum of ${show(quorum)}`;
+  if (votes >= ALL / 2n) return `hands over votes without a known limit, which may exceed ${measure}`;
+
+  const count = show(votes);
+  const percent = Math.floor(100 * ratio(votes, quorum)).toLocaleString("en-US");
+  return `hands over ${count} ${count === "1" ? "vote" : "votes"} in all, which is ${percent} % of ${measure}`;
+}

@@ -1,0 +1,54 @@
+import { Abi } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Question } from "../../pool/probes.ts";
+import { toAddress } from "../effects/observed.ts";
+import { larger, sum } from "../tally.ts";
+import { decodeWord } from "./run.ts";
+import type { Run } from "./run.ts";
+
+const votingAbi = new Abi([
+  "function getVotes(address holder) view returns (uint256)",
+  "function getCurrentVotes(address holder) view returns (uint256)",
+  "function delegates(address holder) view returns (uint256)",
+  "function balanceOf(address holder) view returns (uint256)",
+  "function totalSupply() view returns (uint256)",
+]);
+
+/** How much each answer grows by the calls. */
+async function readGrowth(questions: readonly Question[], run: Run): Promise<bigint[]> {
+  const before = await run.before(questions);
+  const after = await run.after(questions);
+
+  return questions.map((_, i) => larger(0n, (decodeWord(after[i]) ?? 0n) - (decodeWord(before[i]) ?? 0n)));
+}
+
+/**
+ * The votes that others gain by the calls, whichever function causes that. Tokens that come into the DAO's accounts count too
+ * if those have a delegate, and so do new tokens that nobody votes with yet.
+ */
+export async function readGainedVotes(
+  votesAt: Hex,
+  own: readonly Hex[],
+  gainers: readonly Hex[],
+  run: Run,
+): Promise<bigint> {
+  const token = votingAbi.at(votesAt);
+  const delegates = await run.after([...own, ...gainers].map((holder) => token.delegates(holder)));
+  const named = new Set([...gainers, ...delegates.map((answer) => toAddress(decodeWord(answer) ?? 0n))]);
+  const others = [...named].filter((one) => !own.includes(one));
+
+  const [created = 0n, ...growth] = await readGrowth(
+    [
+      token.totalSupply(),
+      ...own.map((holder) => token.balanceOf(holder)),
+      ...others.map((holder) => token.getVotes(holder)),
+      ...others.map((holder) => token.getCurrentVotes(holder)),
+    ],
+    run,
+  );
+  const kept = sum(growth.splice(0, own.length));
+
+  // A token has either function, or both.
+  const gained = larger(sum(growth.slice(0, others.length)), sum(growth.slice(others.length)));
+  return larger(gained, created - kept);
+}
