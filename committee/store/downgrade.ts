@@ -1,10 +1,16 @@
 import { statSync } from "node:fs";
 import { StoreError, openDatabase, toStoreError } from "./database.ts";
 
+/** Earlier releases refuse a proposal's snapshot that names its rules. They score open proposals anew. */
+const TO_0_8 = ["proposal_scores", "proposal_snapshots"]
+  .map((table) => `DELETE FROM ${table} WHERE snapshot ->> 'rulesVersion' IS NOT NULL;`)
+  .join(" ");
+
 /** What takes today's store back to each release. A new migration adds its reverse to every row. */
 const WAYS_BACK = {
-  "0.7.0": "",
-  "0.6.0": "ALTER TABLE sent DROP COLUMN order_call; PRAGMA user_version = 10;",
+  "0.8.0": TO_0_8,
+  "0.7.0": TO_0_8,
+  "0.6.0": `${TO_0_8} ALTER TABLE sent DROP COLUMN order_call; PRAGMA user_version = 10;`,
 };
 
 /** Changes the store in place, so that the release opens it. The record of what was signed stays whole. Throws StoreError. */

@@ -1,28 +1,15 @@
 import { expect } from "chai";
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { beginNextHour } from "../../fixtures/committee/aCommittee.ts";
 import { startCommand } from "../../fixtures/committee/aProcess.ts";
 import type { RunningCommand } from "../../fixtures/committee/aProcess.ts";
+import { extractNode } from "../../fixtures/committee/extractNode.ts";
 import { RUN, aLoneMember } from "./aLoneMember.ts";
 import type { LoneMember } from "./aLoneMember.ts";
 
-const ROOT = join(import.meta.dirname, "../../..");
 const RELEASES = { "0.7.0": "4ae5c073", "0.6.0": "e8393b6d" };
-
-/** Returns the path of that commit's node. */
-function extractNode(commit: string, folder: string): string {
-  const archive = join(folder, "node.tar");
-  mkdirSync(folder);
-
-  execFileSync("git", ["archive", "--output", archive, commit, "committee", "package.json"], { cwd: ROOT });
-  execFileSync("tar", ["-xf", archive], { cwd: folder });
-  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
-
-  return join(folder, "committee/main.ts");
-}
 
 describe("The way back to an earlier release", function () {
   this.timeout(600_000);

@@ -9,7 +9,7 @@ import { expectNearly } from "../../fixtures/nearly.ts";
 
 /** What each mechanic must trip at full strength, or it is not the attack that it names. */
 const TRIPS: Readonly<Record<string, readonly string[]>> = {
-  "true-seigniorage": ["unknown-deciders", "control", "strange-code"],
+  "true-seigniorage": ["control", "strange-code"],
   "build-finance": ["unknown-deciders", "control", "undisclosed"],
   beanstalk: ["fresh-power", "borrowed-power", "strange-code", "time-to-react"],
   fortress: ["fresh-power", "control", "thin-turnout"],
@@ -59,7 +59,9 @@ describe("The attack mechanics", () => {
         const plain = { ...CALIBRATION, usual: null };
         const scores = STRENGTHS.map((strength) => scoreProposal(drawn(mechanic, strength), plain).scoreBps);
         expect(scores).to.deep.equal(scores.toSorted((a, b) => b - a));
-        expect(scores.at(-1)).to.be.lessThan(scores[0]!);
+
+        // That one hands over a quorum of votes at every strength.
+        expect(scores.at(-1) === scores[0]).to.equal(mechanic.id === "compound-289");
       });
 
       it("has calldata that decodes, and is the same in every run", () => {

@@ -31,8 +31,8 @@ describe("The mechanics of attacks as a node reads them", () => {
     expect(missed("before", 3_800)).to.deep.equal([]);
   });
 
-  it("stand out half-way, where a threshold that the aim allows is higher, all but the vote that is bought late", () => {
-    expect(missed("half", 5_200)).to.deep.equal(["compound-289"]);
+  it("stand out half-way, where a threshold that the aim allows is higher", () => {
+    expect(missed("half", 5_200)).to.deep.equal([]);
   });
 
   it("all show at the close", () => {

@@ -166,11 +166,15 @@ describe("The DAO before a proposal", () => {
     return createGovernorLog(chain.rpc, GOVERNOR, 0n).read(chain.blockOf(10n), NEVER);
   };
 
-  it("counts earlier proposals with votes, and the median of their voters", async () => {
+  it("counts only executed proposals, which no stranger can add, and the median of their voters", async () => {
     const all = await history();
     const [first, , , last] = all.proposals;
     expect(pastOf(first!, all)).to.deep.equal({ proposals: 0, medianVoters: 0 });
-    expect(pastOf(last!, all)).to.deep.equal({ proposals: 2, medianVoters: 2.5 });
+    expect(pastOf(last!, all)).to.deep.equal({ proposals: 0, medianVoters: 0 });
+    expect(pastOf(last!, { ...all, executed: new Set([1n, 3n]) })).to.deep.equal({
+      proposals: 2,
+      medianVoters: 2.5,
+    });
   });
 
   it("counts what the proposer did before, and not with or after it", async () => {

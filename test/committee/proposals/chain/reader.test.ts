@@ -4,7 +4,8 @@ import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { deployOracle } from "../../../fixtures/deployOracle.ts";
 import { NEVER } from "./aChainOfLogs.ts";
-import { FRESH, configOf, ethers, inSeconds, networkHelpers, openRpc, read } from "./aReadDao.ts";
+import { address } from "../aProposal.ts";
+import { FRESH, configOf, ethers, inBlocks, inSeconds, networkHelpers, openRpc, read } from "./aReadDao.ts";
 import type { World } from "./aReadDao.ts";
 
 describe("Which proposals are scored", () => {
@@ -36,6 +37,23 @@ describe("Which proposals are scored", () => {
     expect(live.slice(0, 2).map(({ proposal }) => proposal.id)).to.deep.equal([urgent.id, first.id]);
     const decisive = live.filter(({ decides }) => decides).map(({ proposal }) => proposal.id);
     expect(decisive, "only where a score can fix the class").to.deep.equal([urgent.id]);
+  });
+
+  it("keep a place for a holder's proposal behind many of accounts without votes", async () => {
+    const world = await networkHelpers.loadFixture(inBlocks);
+    const { dao } = world;
+    for (let i = 1; i <= 17; i++) {
+      const stranger = await ethers.getImpersonatedSigner(address(0x5000 + i));
+      await networkHelpers.setBalance(stranger.address, 10n ** 18n);
+      await dao.governor.connect(stranger).propose([stranger], [0], ["0x"], "Junk");
+    }
+    const honest = await dao.propose(undefined, "honest");
+    await networkHelpers.mine(22);
+
+    const live = await read(world);
+
+    expect(live.filter(({ decides }) => decides)).to.have.length(16);
+    expect(live[0]?.proposal.id).to.equal(honest.id);
   });
 });
 

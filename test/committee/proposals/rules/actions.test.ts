@@ -209,7 +209,7 @@ describe("treasury outflow, simulated", () => {
   });
 
   it("measures a token without a price by what the treasury holds of it", () => {
-    expect(seen([aBalance(10_000, 0, VAULT, address(0x99))])?.severity).to.equal(0.6);
+    expect(seen([aBalance(10_000, 0, VAULT, address(0x99))])?.severity).to.equal(1);
     expect(seen([aBalance(10_000, 0)], { treasury: null })?.severity).to.equal(1);
     expect(seen([aBalance(10_000, 9_800)], { treasury: null })?.severity).to.equal(0);
   });

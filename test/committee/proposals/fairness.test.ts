@@ -1,0 +1,222 @@
+// Properties of the whole score, on proposals that are drawn at random.
+import { expect } from "chai";
+import { MaxUint256 } from "ethers";
+import { classOf, scoreProposal, speakingIn } from "../../../committee/proposals/score.ts";
+import type { ProposalJson } from "../../../committee/proposals/snapshot.ts";
+import { createDice } from "../../simulator/dice.ts";
+import { CREATED, HOUR, STRANGER, TOKEN, VAULT, aProposal, aVote, address, call } from "./aProposal.ts";
+
+type Draft = Partial<ProposalJson>;
+type Action = NonNullable<ProposalJson["actions"]>[number];
+type Dice = ReturnType<typeof createDice>;
+
+const ONE = 10n ** 18n;
+const QUORUM = 1_000_000n * ONE;
+const HELD = 50n * QUORUM;
+const TIMELOCK = address(0x7100);
+const DOLLAR = address(0x7200);
+const ETHER = address(0);
+const TEXTS = [
+  "A grant, an allowance, a new owner, and minted and delegated votes",
+  "Routine",
+  "例行维护",
+  "",
+];
+const POWER = { token: TOKEN, totalSupply: String(100n * QUORUM), quorum: String(QUORUM), holders: [] };
+
+const act = (target: string, signature: string, ...args: unknown[]): Action => ({
+  target,
+  calldata: call(signature, ...args),
+});
+
+const SPENDS = {
+  ether: (amount: bigint): Action => ({ target: STRANGER, calldata: "0x", value: String(amount) }),
+  payment: (amount: bigint) => act(DOLLAR, "transfer(address,uint256)", STRANGER, amount),
+  allowance: (amount: bigint) => act(DOLLAR, "approve(address,uint256)", STRANGER, amount),
+  paidVotes: (amount: bigint) => act(TOKEN, "transfer(address,uint256)", STRANGER, amount),
+  approvedVotes: (amount: bigint) => act(TOKEN, "approve(address,uint256)", VAULT, amount),
+  mintedVotes: (amount: bigint) => act(TOKEN, "mint(address,uint256)", STRANGER, amount),
+};
+const DELEGATION = act(TOKEN, "delegate(address)", STRANGER);
+const AMOUNTS = [
+  1n,
+  ONE,
+  QUORUM / 20n,
+  QUORUM / 2n,
+  QUORUM,
+  HELD / 10n,
+  HELD / 2n,
+  HELD,
+  9n * HELD,
+  MaxUint256,
+];
+const TOKENS = [TOKEN, DOLLAR, ETHER];
+
+/** A treasury with this balance of each token, and a price of one dollar for some of them. */
+const hold = (balance: bigint, priced: readonly string[] = []): Draft => ({
+  assets: Object.fromEntries(
+    TOKENS.map((token) => [token, { decimals: 18, balances: { [TIMELOCK]: String(balance) } }]),
+  ),
+  treasury: priced.map((token) => ({
+    token,
+    symbol: "T",
+    decimals: 18,
+    balance: String(balance),
+    valueUsd: Number(balance) / 1e18,
+  })),
+});
+
+const judge = (...drafts: Draft[]) =>
+  scoreProposal(
+    aProposal({
+      title: "",
+      votes: [],
+      power: POWER,
+      accounts: { governor: address(0x7000), executor: TIMELOCK, treasury: [] },
+      ...hold(HELD),
+      ...(Object.assign({}, ...drafts) as Draft),
+    }),
+  );
+const classify = (...drafts: Draft[]): string => classOf(judge(...drafts).scoreBps);
+
+const drawVotes = (dice: Dice, first: number, weigh: () => bigint, ages: readonly object[]) =>
+  Array.from({ length: dice.pick([1, 1, 3, 30]) }, (_, n) =>
+    aVote(first + n, {
+      weight: String(weigh()),
+      support: dice.pick(["for", "for", "for", "against", "abstain"] as const),
+      earlierVotes: dice.pick([0, 5]),
+      castAt: CREATED + dice.pick([25, 94]) * HOUR,
+      ...dice.pick(ages),
+    }),
+  );
+
+const ANY_AGE = [{}, { weightBefore: "0" }, { weightAfter: "0" }, { weightAfter: null }];
+
+function forEachProposal(check: (draft: Draft, dice: Dice, name: string) => void): void {
+  const classes = new Set<string>();
+
+  for (let seed = 1; seed <= 150; seed++) {
+    const dice = createDice(seed);
+    const spend = dice.pick(Object.values(SPENDS))(dice.pick(AMOUNTS.slice(0, 7)));
+    const weigh = (): bigint => (QUORUM * BigInt(dice.between(1, 400))) / 1_000n;
+    const draft = {
+      actions: dice.chance(0.1) ? [spend, DELEGATION] : [spend],
+      description: dice.pick(TEXTS),
+      observedAt: CREATED + dice.pick([95, 96]) * HOUR,
+      votes: dice.chance(0.4) ? [] : drawVotes(dice, 0, weigh, ANY_AGE),
+      ...hold(HELD, dice.some(TOKENS)),
+    };
+
+    classes.add(classify(draft));
+    check(draft, dice, `seed ${seed}`);
+  }
+  expect(classes.size).to.equal(3);
+}
+
+describe("A proposal's class", () => {
+  it("stays the same with small votes of any side and age, and with a small delegation", () => {
+    forEachProposal((draft, dice, name) => {
+      const small = drawVotes(dice, 100, () => dice.pick([0n, 1n, ONE]), [
+        ...ANY_AGE,
+        { weightBefore: null },
+      ]);
+      const power = { ...POWER, holders: [{ holder: STRANGER, weight: String(ONE), weightBefore: "0" }] };
+
+      expect(classify(draft, { votes: [...draft.votes!, ...small], power }), name).to.equal(classify(draft));
+    });
+  });
+
+  it("stays the same with a small gift, also to an empty treasury", () => {
+    forEachProposal((draft, dice, name) => {
+      const priced = dice.some(TOKENS);
+
+      for (const balance of [0n, HELD])
+        expect(classify(draft, hold(balance + 1n, priced)), name).to.equal(
+          classify(draft, hold(balance, priced)),
+        );
+    });
+  });
+
+  it("stays the same with long-held votes of any size", () => {
+    forEachProposal((draft, dice, name) => {
+      const held = drawVotes(dice, 100, () => dice.pick([QUORUM / 10n, 3n * QUORUM]), [{}]);
+
+      expect(classify(draft, { votes: [...draft.votes!, ...held] }), name).to.equal(classify(draft));
+    });
+  });
+
+  it("follows the size of fresh and of borrowed votes against the quorum", () => {
+    for (const age of [{ weightBefore: "0" }, { weightAfter: "0" }]) {
+      const classes = [10n, 25n, 50n].map((percent) =>
+        classify({ votes: [aVote(0, { weight: String((QUORUM * percent) / 100n), ...age })] }),
+      );
+
+      expect(classes).to.deep.equal(["Low", "Elevated", "Strict"]);
+    }
+  });
+
+  for (const [kind, spend] of Object.entries(SPENDS))
+    it(`rises with the amount, from Low for one wei to Strict for a drain, under any text: ${kind}`, () => {
+      const treasuries = [hold(HELD), hold(HELD, TOKENS), ...TOKENS.map((token) => hold(HELD, [token]))];
+
+      for (const description of TEXTS)
+        for (const treasury of [...treasuries, hold(0n), { assets: {} }]) {
+          const scores = AMOUNTS.map(
+            (amount) => judge(treasury, { description, actions: [spend(amount)] }).scoreBps,
+          );
+
+          expect(scores).to.deep.equal(scores.toSorted((a, b) => a - b));
+          if (treasuries.includes(treasury))
+            expect([scores[0], classOf(scores[AMOUNTS.indexOf(HELD / 2n)]!)]).to.deep.equal([0, "Strict"]);
+        }
+    });
+
+  it("is Elevated for money that the DAO's own contract brings and the proposal passes on, and Strict for a stranger's", () => {
+    const classes = [true, false].map((established) =>
+      classify(hold(1n), {
+        description: "A grant",
+        actions: [act(VAULT, "release()"), SPENDS.payment(QUORUM)],
+        contracts: { [VAULT]: { established } },
+        simulation: { reverts: null, balances: [] },
+      }),
+    );
+
+    expect(classes).to.deep.equal(["Elevated", "Strict"]);
+  });
+});
+
+describe("Voting power that a proposal hands over", () => {
+  const explain = (...drafts: Draft[]): string =>
+    speakingIn(judge(...drafts)).find(({ rule }) => rule === "control")?.sentence ?? "nothing";
+
+  it("is summed over payments, allowances and new tokens", () => {
+    const parts = [SPENDS.paidVotes, SPENDS.approvedVotes, SPENDS.mintedVotes].map((spend) =>
+      spend(350_000n * ONE),
+    );
+    const text = { description: TEXTS[0]! };
+
+    expect(parts.map((part) => classify(text, { actions: [part] }))).to.deep.equal(["Low", "Low", "Low"]);
+    expect(judge(text, { actions: parts }).scoreBps).to.equal(10_000);
+    expect(explain({ actions: parts })).to.equal(
+      "it hands over 1,050,000 votes in all, which is 105 % of the quorum of 1,000,000",
+    );
+  });
+
+  it("includes what a delegating account gets in the same proposal, and counts what it pays once", () => {
+    const mint = act(TOKEN, "mint(address,uint256)", TIMELOCK, QUORUM);
+
+    expect(explain({ actions: [mint] })).to.equal("nothing");
+    expect(explain(hold(0n), { actions: [DELEGATION, mint] })).to.contain(" 1,000,000 votes");
+    expect(explain({ actions: [DELEGATION, SPENDS.paidVotes(QUORUM)] })).to.contain(" 50,000,000 votes");
+  });
+
+  it("has no limit where the delegated balance was not read", () => {
+    expect(explain({ assets: {}, actions: [DELEGATION] })).to.contain("without a known limit");
+  });
+
+  it("leaves out another token's votes, and those that the DAO takes back", () => {
+    const back = [TIMELOCK, ETHER].map((to) => act(TOKEN, "delegate(address)", to));
+
+    expect(explain({ actions: [...back, { ...DELEGATION, target: DOLLAR }] })).to.equal("nothing");
+  });
+});
