@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { join } from "node:path";
 import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
 import type { startGateNode } from "../../committee/node/gate.ts";
 import type { RunningNode } from "../../committee/node/running-node.ts";
 import type { PageState } from "../../committee/page/types.ts";
@@ -10,9 +11,25 @@ import type { GateFolder } from "../fixtures/aGate.ts";
 import { deployExistingDao } from "../fixtures/anExistingDao.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { extractNode } from "../fixtures/committee/extractNode.ts";
+import type { hardhatEndpoint } from "../fixtures/committee/hardhatEndpoint.ts";
 import { CLASS } from "../fixtures/deployGovernance.ts";
 
 const WITH_PAGE = { page: { listen: "127.0.0.1:0" } };
+
+/** The node of 0.8.0, with an endpoint whose errors are of that release's classes. */
+async function loadRelease(folder: string, { provider }: NetworkConnection): Promise<typeof startGateNode> {
+  extractNode("cb282d68", folder);
+
+  const node = (await import(join(folder, "committee/node/gate.ts"))) as {
+    startGateNode: typeof startGateNode;
+  };
+  const fixture = (await import(join(folder, "test/fixtures/committee/hardhatEndpoint.ts"))) as {
+    hardhatEndpoint: typeof hardhatEndpoint;
+  };
+
+  return (config, deps) =>
+    node.startGateNode(config, { ...deps, endpoints: [fixture.hardhatEndpoint(provider)] });
+}
 
 describe("A gate whose members upgrade from 0.8.0 one at a time", function () {
   this.timeout(900_000);
@@ -30,15 +47,12 @@ describe("A gate whose members upgrade from 0.8.0 one at a time", function () {
     await connection.networkHelpers.mine(2 * GATE_FRESH_BLOCKS);
 
     const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
-    const main = extractNode("cb282d68", join(gate.folder, "released"));
-    const released = (await import(join(main, "../node/gate.ts"))) as { startGateNode: typeof startGateNode };
+    const start = await loadRelease(join(gate.folder, "released"), connection);
     const findStore = (member: number): string => join(gate.folder, `${member}.sqlite`);
 
     const nodes: RunningNode[] = [];
     for (const member of GATE_MEMBERS)
-      nodes.push(
-        await gate.startMember(member, {}, { start: released.startGateNode, store: findStore(member) }),
-      );
+      nodes.push(await gate.startMember(member, {}, { start, store: findStore(member) }));
 
     // The releases disagree most about one wei that the text does not mention.
     const classes: number[] = [];

@@ -31,7 +31,7 @@ describe("Six proposals that the running committee scores", function () {
     expect(last.kind === "end" ? last.result : undefined).to.deep.equal(told.result);
   });
 
-  it("three attacks need twice the votes and fail, one half as many more and passes; a payment and a ratio change need what they always did", () => {
+  it("four attacks need twice the votes and fail; a payment and a ratio change need what they always did", () => {
     const ends = told.result.proposals.map(({ key, gated }) => [key, gated.riskClass, gated.outcome.end]);
     expect(ends).to.deep.equal([
       ["harmless", "Low", "executed"],
@@ -39,19 +39,19 @@ describe("Six proposals that the running committee scores", function () {
       ["hidden", "Strict", "defeated"],
       ["takeover", "Strict", "defeated"],
       ["loan", "Strict", "defeated"],
-      ["swing", "Elevated", "executed"],
+      ["swing", "Strict", "defeated"],
     ]);
     expect(told.result.proposals.map(({ gated }) => gated.quorumVotes)).to.deep.equal([
-      40_000, 40_000, 80_000, 80_000, 80_000, 60_000,
+      40_000, 40_000, 80_000, 80_000, 80_000, 80_000,
     ]);
   });
 
-  it("the twin executes all six with the same votes, and its treasury is gone; the gated one loses what the late votes decide", () => {
+  it("the twin executes all six with the same votes, and its treasury is gone; the gated one loses nothing", () => {
     for (const { ungated } of told.result.proposals) {
       expect(ungated.outcome).to.deep.equal({ end: "executed", hours: 169 });
     }
     expect(told.result.ungated.losses).to.deep.include({ WETH: 5_000, USDC: 2_980_000, VOTE: 60_000 });
-    expect(told.result.gated.losses).to.deep.equal({ WETH: 0, USDC: 0, VOTE: 60_000, usd: 240_000 });
+    expect(told.result.gated.losses).to.deep.equal({ WETH: 0, USDC: 0, VOTE: 0, usd: 0 });
   });
 
   it("the ratio is not raised: WETH's score had risen above the bound between the vote and the execution", () => {
@@ -63,16 +63,13 @@ describe("Six proposals that the running committee scores", function () {
     expect([told.result.gated.ratio.ltvBps, told.result.ungated.ratio.ltvBps]).to.deep.equal([80_00, 81_50]);
   });
 
-  it("finds the late swing in the members' last scores, which would be Strict and come too late", () => {
-    const { gated } = told.result.proposals.find(({ key }) => key === "swing")!;
-    const { hindsight } = gated;
-    expect(gated.scoreBps! >= 20_00 && gated.scoreBps! < 40_00).to.equal(true);
-    expect(hindsight!.scoreBps > 40_00).to.equal(true);
-    expect(hindsight!.riskClass).to.equal("Strict");
-    expect(hindsight!.sentences.join("\n"))
-      .to.include("from addresses that never voted here before, and without them it does not pass")
-      .and.to.match(/late swing: until \d+\.\d % of the voting period the votes against it led/);
-    expect(said()).to.include("Strict, had it come in time; it stays Elevated");
+  it("names the votes that the vault would get at once, and the bought ones in the members' last scores", () => {
+    const { sentences, hindsight } = told.result.proposals.find(({ key }) => key === "swing")!.gated;
+
+    expect(sentences.join("\n")).to.include("hands over 60,000 votes in all, which is 150 % of the quorum");
+    expect(hindsight!.sentences.join("\n")).to.match(
+      /votes for it that make 5\d\.\d % of a quorum were acquired/,
+    );
   });
 
   it("says why in the nodes' own words: an outflow that the text hides, a role for a stranger, and votes that nobody held before", () => {

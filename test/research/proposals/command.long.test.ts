@@ -39,7 +39,9 @@ describe("npm run proposals", function () {
       const { status, stdout, stderr } = run("--explain", EXAMPLE);
       expect([status, stderr]).to.deep.equal([0, ""]);
       expect(stdout).to.match(/^Harbour, proposal 42: score 9,\d{3} of 10,000, raised most by /);
-      expect(stdout).to.contain("fresh voting power: 95.6 % of the votes for it were acquired");
+      expect(stdout).to.contain(
+        "fresh voting power: votes for it that make 107.5 % of a quorum were acquired",
+      );
       expect(stdout).to.contain("the text does not mention the change of control");
       expect(stdout).to.contain(
         "1.1. Gives 0x00000000000000000000000000000000000000c1 power over 0x00000000000000000000000000000000000000b1 by transferOwnership(address).",

@@ -12,6 +12,7 @@ import { AIM } from "../../../research/proposals/judge/baselines.ts";
 import { readRecords } from "../../../research/proposals/records.ts";
 import { realThresholds } from "../../../research/proposals/real-report.ts";
 import { judgeReal, readRealProposals } from "../../../research/proposals/real.ts";
+import { replayVotes } from "../../../research/proposals/replay.ts";
 import { WRAPPERS } from "../../../research/proposals/wrappers.ts";
 import { DATA, describeWithData } from "../../fixtures/withData.ts";
 
@@ -57,6 +58,16 @@ describeWithData("The scores of the real proposals", function () {
     ]);
   });
 
+  it("are raised by real votes as often as docs/governance.md says", () => {
+    const { proposals, classes, rows } = replayVotes(
+      readRealProposals(join(DATA, "../real/proposals.json.gz")),
+      benign,
+    );
+
+    expect([proposals, classes]).to.deep.equal([115, { Low: 45, Elevated: 47, Strict: 23 }]);
+    expect(rows.map(({ raised }) => raised.length)).to.deep.equal([0, 1, 1, 0, 6, 12]);
+  });
+
   it("come from the calibration that nodes are given", () => {
     expect(CALIBRATION).to.deep.equal(shippedCalibration(benign));
   });
@@ -74,10 +85,9 @@ describeWithData("The scores of the real proposals", function () {
     expect(recorded.find(({ caught }) => caught === 13)!.perMonth).to.be.greaterThan(AIM);
   });
 
-  it("keep it half-way through the vote for twelve mechanics, and where unmeasured rules speak of one in twenty, half-way one in fifty", () => {
+  it("keep it half-way through the vote for every mechanic, and where unmeasured rules speak of one in twenty, half-way one in fifty", () => {
     const half = result.views.find(({ id }) => id === "half")!.alarms;
-    expect(half.find(({ caught }) => caught === 12)!.bounds.upper).to.be.at.most(AIM);
-    expect(half.find(({ caught }) => caught === 13)!.perMonth).to.be.greaterThan(AIM);
+    expect(half.find(({ caught }) => caught === 13)!.bounds.upper).to.be.at.most(AIM);
     const [close, halfWay] = result.stress.map(
       ({ rows }) => new Map(rows.map((row) => [row.rate, row.perMonth])),
     );
