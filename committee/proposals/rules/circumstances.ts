@@ -18,7 +18,7 @@ const WORDS = {
   code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix|payload|model|strateg|configurat/,
   oracle: /oracle|price|feed|validator/,
   voting: /voting|quorum|threshold|delay|period|guardian|whitelist|governance/,
-  votes: /delegat|votes|voting power|transfer|send|pay|fund|grant|approv|allowance|mint|invest|distribut/,
+  votes: /delegat|votes|voting power/,
   seating: /committee|member|seat|signer|model|governance|voting/,
   destroy: /shutdown|shut down|sunset|deprecat|destroy|kill|stop|wind down|renounc/,
 };
@@ -63,9 +63,13 @@ export const undisclosed: Rule = {
 
     // A receiver's address names an effect in any language.
     const text = `${title ?? ""} ${description}`.toLowerCase();
-    const silent = told.filter(
-      ({ topic, to }) => !WORDS[topic].test(text) && (to === null || !text.includes(to)),
+    const named = told.filter(
+      ({ topic, to }) => WORDS[topic].test(text) || (to !== null && text.includes(to)),
     );
+
+    // Whoever names a payment has also named the votes that go with it.
+    const namesMoney = named.some(({ money }) => money !== undefined);
+    const silent = told.filter((one) => !named.includes(one) && !(one.topic === "votes" && namesMoney));
     if (silent.length === 0) return { severity: 0, sentence: "the text names what the calls do" };
 
     return {

@@ -95,7 +95,10 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     const data = call("approve(address,uint256)", A, MaxUint256);
     const told = await judge([{ target: world.addresses.token, data }], "Approve");
     expect([told.does, told.class]).to.deep.equal([
-      [`Lets ${A} take VOTE without limit (100.0 % of the treasury).`],
+      [
+        `Lets ${A} take VOTE without limit (100.0 % of the treasury).`,
+        "Hands over votes without a known limit, which may exceed the quorum of 44,000.",
+      ],
       "Strict",
     ]);
   });
