@@ -69,7 +69,7 @@ const GATE_ENDS = {
   removal:
     "It removes the risk gate. After that, every proposal passes at the normal quorum, also one that is under way now.",
   retirement:
-    "It retires the risk gate. Unless another gate takes over, proposals that are made one voting period after its execution need only the normal quorum. Earlier ones keep their quorum.",
+    "It retires the risk gate. Unless another gate takes over, proposals that are made after a notice of at least one voting period need only the normal quorum. Earlier ones keep their quorum.",
 } as const;
 
 const REMOVAL_OF_ONE =

@@ -48,6 +48,9 @@ abstract contract CancellerClasses is IRiskCanceller, GovernorReader {
     /// @dev As `RiskClasses` packs them, by the governor's clock.
     Checkpoints.Trace208 private _settings;
     mapping(uint256 proposalId => Risk) private _risks;
+    /// @dev The creation in unix seconds and in the governor's clock, from which that clock's pace is measured.
+    uint48 private _createdAt;
+    uint48 private _clockAtCreation;
 
     modifier onlyTimelock() {
         if (msg.sender != address(TIMELOCK)) revert OnlyTimelock(msg.sender);
@@ -68,6 +71,8 @@ abstract contract CancellerClasses is IRiskCanceller, GovernorReader {
         MAX_QUORUM_SHARE = newLimits.quorumShare;
         (FIRST_VOTING_DELAY, ) = _readPeriods();
         riskOracle = newOracle;
+        _createdAt = SafeCast.toUint48(block.timestamp);
+        _clockAtCreation = _readClock();
 
         _setSettings(newSettings);
     }
@@ -197,10 +202,12 @@ abstract contract CancellerClasses is IRiskCanceller, GovernorReader {
             });
     }
 
-    /// @dev X7. Returns the latest snapshot that stays gated.
+    /// @dev X2, X7. Returns the latest snapshot that stays gated. Whoever executes a retirement chooses the moment, so the
+    /// notice leaves the DAO one voting period to propose `activate`, and then the time to vote on it and execute it.
     function _retire() internal returns (uint48) {
-        (, uint256 notice) = _readPeriods();
-        _periods.close(_findLatestSnapshot(notice));
+        (uint256 delay, uint256 period) = _readPeriods();
+        uint256 decision = delay + period + _toClockUp(_readTimelockDelay());
+        _periods.close(_findLatestSnapshot(period + decision));
 
         return _gatedUntil();
     }
@@ -212,6 +219,18 @@ abstract contract CancellerClasses is IRiskCanceller, GovernorReader {
     /// @dev Whether this contract holds what it needs to cancel a proposal.
     function _canCancel() internal view virtual returns (bool) {
         return TIMELOCK.hasRole(CANCELLER_ROLE, address(this));
+    }
+
+    /// @dev In seconds.
+    function _readTimelockDelay() internal view virtual returns (uint256) {
+        return TIMELOCK.getMinDelay();
+    }
+
+    /// @dev Seconds in the governor's clock, at its average pace since the creation. That is exact for a clock in seconds.
+    function _toClockUp(uint256 duration) private view returns (uint256) {
+        uint256 elapsed = block.timestamp - _createdAt;
+
+        return elapsed > 0 ? Math.ceilDiv(duration * (_readClock() - _clockAtCreation), elapsed) : duration;
     }
 
     /// @dev X3. The latest snapshot of a proposal that is made within `time`. A governor does not store when a proposal was

@@ -23,14 +23,14 @@ import {CancellerRules} from "./CancellerRules.sol";
 /// - X1 It never cancels a proposal that is Low, or that reached the quorum of its class. That quorum stays within limits
 ///   that are fixed at deployment.
 /// - X2 It never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. One that only calls
-///   `retire` is always exempt, and the gate ends for every vote that begins a voting period and a voting delay later.
+///   `retire` is always exempt, and ends the gate after two voting periods, a voting delay and the timelock's delay.
 /// - X3 It never cancels a proposal from before its activation, unless that was made under a longer voting delay than the
 ///   governor had both at the deployment and at the activation.
 /// - X4 It cancels only the operation that the governor counts as the proposal's, and each proposal once at most. It
 ///   calls nothing else in the timelock, even if its role is `PROPOSER_ROLE`.
 /// - X5 A class is fixed once, under the settings that stood when the vote began. Without a score in time it is Strict.
 /// - X6 Anybody can cancel every other gated proposal that has passed, queued or not, until it is executed. `cancel` never
-///   asks the oracle.
+///   asks the oracle. In a guardian's seat, cancelling calls above 160 KB may need more gas than a transaction can have.
 /// - X7 The terms at a proposal's snapshot decide for good. No retirement, activation, setting or exempt call frees it.
 ///   A normal quorum can take the role away only with a proposal whose vote begins after every gated one has begun.
 ///

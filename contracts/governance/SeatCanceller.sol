@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
 import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
+import {ICompoundTimelockDelay} from "../interfaces/compound-v2/ICompoundTimelockDelay.sol";
 import {IGovernorRiskGate} from "../interfaces/IGovernorRiskGate.sol";
 import {IGuardianSeat} from "../interfaces/IGuardianSeat.sol";
 import {IProposalOracle} from "../interfaces/IProposalOracle.sol";
@@ -70,6 +71,10 @@ contract SeatCanceller is CancellerRules {
 
     function _canCancel() internal view override returns (bool) {
         return IAccessControl(address(SEAT)).hasRole(CANCELLER_ROLE, address(this)) && SEAT.isHeld();
+    }
+
+    function _readTimelockDelay() internal view override returns (uint256) {
+        return ICompoundTimelockDelay(address(TIMELOCK)).delay();
     }
 
     /// @dev X6. The governor reads all stored calls to cancel them, which a proposer can make almost as dear as a whole

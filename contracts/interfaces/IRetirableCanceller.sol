@@ -12,7 +12,8 @@ interface IRetirableCanceller is IRiskCanceller {
     /// @notice The gate holds only for proposals whose snapshot is not later than `gatedUntil`, in the governor's clock.
     event Retired(uint48 gatedUntil);
 
-    /// @notice Ends the gate for the proposals that are made after a notice of one voting period. All earlier ones keep
+    /// @notice Ends the gate for the proposals that are made after a notice of two voting periods, a voting delay and the
+    /// timelock's delay. In release 0.8.0, the notice is one voting period. All earlier proposals keep
     /// their quorum. Only the timelock may call it, and a proposal that does nothing else needs only the normal quorum.
     /// A second call changes nothing. `activate` takes the retirement back.
     function retire() external;

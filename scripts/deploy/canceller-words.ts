@@ -32,7 +32,7 @@ function describePower({ dao, canceller, seat }: Gate): string {
 function describeLimit({ isOutdated }: Gate): string {
   return isOutdated
     ? OUTDATED_GATE
-    : "Whoever can pass a proposal at the normal quorum can also retire the gate. That frees no earlier proposal, so an attacker needs two public votes, one after the other, with a voting period of notice between them. Breakwater's alerts warn of the first.";
+    : "Whoever can pass a proposal at the normal quorum can also retire the gate. That frees no earlier proposal, so an attacker needs two public votes, one after the other, with at least a voting period of notice between them. Breakwater's alerts warn of the first.";
 }
 
 /** A canceller of release 0.7.0 knows no retirement, and would cancel the proposal that retires its successor. */
@@ -50,7 +50,7 @@ function describeAfterEnding({ seat, isOutdated }: Gate): string {
   if (isOutdated) return "";
 
   const notice =
-    "The gate then ends for the proposals that are made one voting period after the execution; gatedUntil() gives the exact end.";
+    "The gate then ends for the proposals that are made after a notice of two voting periods, a voting delay and the timelock's delay (one voting period with a canceller of release 0.8.0); gatedUntil() gives the exact end.";
   return seat === null
     ? `\n\nBefore that proposal is queued, somebody must show its calls to the canceller with recordExemption. Nodes do that, and so can anybody, also in Breakwater's web app. ${notice}`
     : `\n\n${notice} A later proposal can take the guardian's seat back.`;

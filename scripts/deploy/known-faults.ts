@@ -31,6 +31,7 @@ const FAULTS: readonly (readonly [contracts: RegExp, lastRelease: string, fault:
     "can make the loans of a market without collateral factor liquidatable",
   ],
   [/^RiskCanceller$/, "0.7.0", "can be removed by the normal quorum"],
+  [/^(Risk|Seat)Canceller$/, "0.8.0", "can end before a vote to keep it is executed"],
   [
     /VaultV2Adapter$/,
     "0.8.0",

@@ -129,7 +129,7 @@ abstract contract LastingTermsHandler is CancellerWorld {
             if (!_execute(_entries.length - 1)) ++vetoed;
         }
 
-        _wait(VOTING_PERIOD + 1);
+        _wait(2 * VOTING_PERIOD + VOTING_DELAY + TIMELOCK.getMinDelay() + 1);
         _propose(Kind.Drain, _cancellers[0]);
         _passLatest();
         if (!_execute(_entries.length - 1)) ++vetoed;

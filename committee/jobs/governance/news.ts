@@ -158,7 +158,7 @@ function describeLostGate(
       "It has removed a risk gate, so the proposals that only this gate held now need only the normal quorum.",
     isExecuted &&
       endsGate === "retirement" &&
-      "It has retired a risk gate, which holds only for proposals that are made within one more voting period.",
+      "It has retired a risk gate, which holds only for proposals that are made before its notice ends.",
   ]);
 }
 

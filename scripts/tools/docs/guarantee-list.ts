@@ -289,7 +289,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`RiskCanceller.cancel`: `QuorumReached`; `RiskClasses`",
   ],
   X2: [
-    "The canceller never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. A proposal that only calls `retire` is always exempt, and the gate ends for every vote that begins a voting period and a voting delay later.",
+    "The canceller never cancels a proposal that was exempt at its snapshot, once anybody has recorded that. A proposal that only calls `retire` is always exempt, and ends the gate after two voting periods, a voting delay and the timelock's delay.",
     "`CancellerRules`, `RiskCanceller.recordExemption`: `ProposalIsExempt`, `TargetCarriesCalls`",
   ],
   X3: [
@@ -305,7 +305,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`RiskCanceller.fixRisk`: `RiskFixedAlready`, `OutsideScoreWindow`, `ScoreNotFresh`, `ScoreBeforeVote`",
   ],
   X6: [
-    "Anybody can cancel a gated proposal that has passed and that X1 to X4 do not protect, queued or not, until it is executed. Cancelling never asks the oracle.",
+    "Anybody can cancel a gated proposal that has passed and that X1 to X4 do not protect, queued or not, until it is executed. Cancelling never asks the oracle. On Compound and Venus, a proposal above 160 KB may cost too much gas to cancel.",
     "`RiskCanceller.cancel`: `ClassNotFinal`; `fixRisk` alone reads the oracle",
   ],
   X7: [

@@ -6,7 +6,7 @@ import { SEAT_KINDS } from "../../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../../fixtures/anExistingDao.ts";
 import { encodeSeating } from "../../fixtures/deployCanceller.ts";
 import { EXEMPT_CALL, STATE } from "../../fixtures/deployGovernance.ts";
-import { GUARDIAN_EXPIRATION, findPeriods } from "../../fixtures/deployGovernorOfKind.ts";
+import { GUARDIAN_EXPIRATION } from "../../fixtures/deployGovernorOfKind.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -78,7 +78,7 @@ for (const kind of SEAT_KINDS)
       await expect(dao.cancel(await dao.proposeAndPass(takeBack))).to.emit(canceller, "ProposalCancelled");
 
       await canceller.connect(dao.asTimelock).retire();
-      await networkHelpers.mine(findPeriods(kind)[1]);
+      await dao.advanceTo(await canceller.gatedUntil());
       const again = await dao.proposeAndPass(takeBack, "Again");
       await expect(dao.cancel(again)).to.be.revertedWithCustomError(canceller, "ProposalNotGated");
       await dao.queue(again);

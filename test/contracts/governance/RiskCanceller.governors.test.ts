@@ -71,7 +71,7 @@ for (const kind of EVERY_KIND)
 
       await dao.untilReady(retirement);
       const execution = await dao.execute(retirement);
-      const noticeEnds = (await dao.readClock()) + BigInt(votingPeriod);
+      const noticeEnds = (await canceller.gatedUntil()) - BigInt(votingDelay);
       await expect(execution)
         .to.emit(canceller, "Retired")
         .withArgs(noticeEnds + BigInt(votingDelay));
@@ -86,6 +86,18 @@ for (const kind of EVERY_KIND)
 
       await networkHelpers.time.increase(YEAR);
       await expect(dao.cancel(old)).to.emit(canceller, "ProposalCancelled");
+    });
+
+    it("X2 gives a notice in which the DAO can wait half a voting period, and still vote to keep the gate", async () => {
+      const { canceller, ...dao } = await load();
+      const gatedAfter = await canceller.gatedAfter();
+      await dao.enact(dao.calls.retire);
+
+      await dao.advanceTo((await dao.readClock()) + BigInt(votingPeriod / 2));
+      const data = canceller.interface.encodeFunctionData("activate");
+      await dao.enact([{ target: await canceller.getAddress(), data }]);
+
+      expect([await canceller.gatedAfter(), await canceller.gatedUntil()]).to.deep.equal([gatedAfter, 0n]);
     });
 
     it("X7 cancels a revocation of its role that has only the normal quorum", async () => {

@@ -3,13 +3,13 @@ import { network } from "hardhat";
 import { GATED_CALL, deployDaoBeforeGate, deployDaoWithCanceller } from "../../fixtures/aDaoWithCanceller.ts";
 import { PERIODS } from "../../fixtures/anExistingDao.ts";
 import { listGateCalls } from "../../fixtures/deployCanceller.ts";
-import { EXEMPT_CALL, withHash } from "../../fixtures/deployGovernance.ts";
+import { EXEMPT_CALL, MIN_DELAY, withHash } from "../../fixtures/deployGovernance.ts";
 
 const connection = await network.create();
 const { networkHelpers } = connection;
 
 const KIND = { version: "5", clock: "seconds" } as const;
-const [VOTING_DELAY, VOTING_PERIOD] = PERIODS.seconds;
+const [, VOTING_PERIOD] = PERIODS.seconds;
 
 const fixture = () => deployDaoWithCanceller(connection, KIND);
 const load = () => networkHelpers.loadFixture(fixture);
@@ -32,6 +32,24 @@ describe("RiskCanceller.retire", () => {
     );
   });
 
+  for (const [kind, secondsEach] of [
+    [KIND, 1],
+    [{ version: "4.3", clock: "blocks" }, 12],
+    [{ version: "compound", clock: "blocks" }, 2],
+  ] as const)
+    it(`X2 counts the timelock's delay into the notice, on a clock that ticks every ${secondsEach} seconds`, async () => {
+      const own = await network.create();
+      const { canceller, asTimelock, readClock } = await deployDaoBeforeGate(own, kind);
+      await canceller.connect(asTimelock).activate();
+      await own.networkHelpers.mine(10_000_000, { interval: secondsEach });
+
+      await canceller.connect(asTimelock).retire();
+
+      const [delay, period] = PERIODS[kind.clock];
+      const notice = Number((await canceller.gatedUntil()) - (await readClock())) - delay;
+      expect(notice).to.be.closeTo(2 * period + delay + MIN_DELAY / secondsEach, 1);
+    });
+
   it("X2 X7 keeps the first end when it is called again", async () => {
     const { canceller, asTimelock } = await load();
     expect(await canceller.gatedUntil()).to.equal(0);
@@ -51,7 +69,7 @@ describe("RiskCanceller.retire", () => {
     await expect(canceller.connect(asTimelock).activate())
       .to.emit(canceller, "Activated")
       .withArgs(gatedAfter);
-    await networkHelpers.time.increase(2 * VOTING_PERIOD);
+    await networkHelpers.time.increase(4 * VOTING_PERIOD);
 
     expect(await canceller.gatedUntil()).to.equal(0);
     for (const { id } of [pending, await dao.propose([GATED_CALL], "Later")])
@@ -62,7 +80,7 @@ describe("RiskCanceller.retire", () => {
     const { canceller, asTimelock, ...dao } = await load();
     const first = await dao.proposeAndPass();
     await canceller.connect(asTimelock).retire();
-    await networkHelpers.time.increase(VOTING_PERIOD + VOTING_DELAY);
+    await dao.advanceTo(await canceller.gatedUntil());
 
     const between = await dao.propose([GATED_CALL], "Between");
     await canceller.connect(asTimelock).activate();
