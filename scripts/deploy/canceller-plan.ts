@@ -11,6 +11,7 @@ import type { ExemptContracts } from "./governance.ts";
 import type { SeatInput } from "./guardian-seat.ts";
 import { describeSecondGate, isOn, readCanceller } from "./other-cancellers.ts";
 import type { Cancellers, FoundCanceller } from "./other-cancellers.ts";
+import { findPastSection } from "./past/section.ts";
 import { addressOf } from "./plan.ts";
 import type { Plan } from "./plan.ts";
 
@@ -79,6 +80,13 @@ async function readOthersAgain(gate: Gate): Promise<Gate> {
   return { ...gate, others: others.filter((other) => other !== null) };
 }
 
+async function describePast(section: CheckedSection, { canceller }: Gate, folder: string): Promise<string> {
+  const { chain, dao, terms, oracleSettings, governorCreatedIn: fromBlock } = section;
+  const input = { chain, dao, terms, fromBlock, roundLength: Number(oracleSettings.roundLength) };
+
+  return findPastSection(folder, input, `${addressOf(canceller)} ${await canceller.gatedAfter()}`);
+}
+
 export function planCanceller(section: CheckedSection, plan: Plan, breakwater: ExemptContracts): Cancelling {
   const gate = planGate(section, plan, breakwater);
   const { dao, canceller, proposalOracle, others } = gate;
@@ -94,6 +102,7 @@ export function planCanceller(section: CheckedSection, plan: Plan, breakwater: E
     formerCancellers: others.flatMap((one) => (one.isActive ? one.address : [])),
     activation: listActivation(gate),
     explanation: describeGate(gate),
+    describePast: (folder) => describePast(section, gate, folder),
     differences: async () => [
       ...section.refusals,
       ...(await findGateDifferences(await readOthersAgain(gate))),

@@ -17,6 +17,7 @@ import { readCancellers } from "./other-cancellers.ts";
 import type { Cancellers } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
 import type { KnownContract, Plan, RenewedContract } from "./plan.ts";
+import { checkCancellerQuorums } from "./quorum-check.ts";
 import type { DeploymentRecord } from "./record.ts";
 import { findStanding, listRecordedAddresses, refuseToForgetGate } from "./recorded-cancellers.ts";
 import { adviseReplacing } from "./replaces-parameter.ts";
@@ -112,12 +113,18 @@ export async function openCanceller(given: CancellerInput) {
     refuse,
     refusals,
   };
+  const { quorums, warnings } = await checkCancellerQuorums(section, given.isChecking !== true);
 
   return {
     dao,
+    quorums,
     planCanceller: (plan: Plan, breakwater: ExemptContracts) => planCanceller(section, plan, breakwater),
     renewed: listRenewed(input, dao, cancellers),
-    listNotices: async () => [...(await listNotices(section, known["GuardianSeat"]?.address)), ...notices],
+    listNotices: async () => [
+      ...warnings,
+      ...(await listNotices(section, known["GuardianSeat"]?.address)),
+      ...notices,
+    ],
   };
 }
 

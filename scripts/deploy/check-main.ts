@@ -25,6 +25,8 @@ export async function main(options: Options): Promise<void> {
   const subject = await openSubject({ file: parameters, url: rpc, from, allowsUnprotected }, (notice) => {
     write(`${mark}NOTE  ${notice}`);
   });
+  for (const sentence of subject.quorums ?? []) write(`NOTE  ${sentence}`);
+
   const { findDifferences, hasLoweredValues = false, unscored = null } = subject;
   const { compare, compareAgain, faults } = tellChanges(findDifferences, write);
   const { differing, parts } = await compare();

@@ -21,6 +21,8 @@ interface Asked {
 interface PlannedSubject {
   readonly findDifferences: () => AsyncIterable<Finding>;
   readonly listNotices: () => Promise<readonly string[]>;
+  /** A gate's quorums in votes. A watch says them only once, because they move with the token's supply. */
+  readonly quorums?: readonly string[];
   /** Whether some of the notices name values that are lower than the file says. */
   readonly hasLoweredValues?: boolean;
   /** Why nodes would score no market. */
@@ -33,7 +35,7 @@ function readSubject({ file, url, from, allowsUnprotected = false }: Asked) {
     const reviewed = readGateParameters(file);
     const plan = async (): Promise<PlannedSubject> => {
       const gate = await openGate(reviewed, url, { isChecking: true });
-      return { findDifferences: () => checkGate(gate), listNotices: gate.listNotices };
+      return { findDifferences: () => checkGate(gate), listNotices: gate.listNotices, quorums: gate.quorums };
     };
 
     return { plan, dependsOnVotes: true };
@@ -75,6 +77,7 @@ function readSubject({ file, url, from, allowsUnprotected = false }: Asked) {
         ...(await listRecordNotices(deployment.plan, deployment.replacing?.plan)),
         ...((await input.protocol.listNotices?.()) ?? []),
       ],
+      quorums: deployment.quorums,
       hasLoweredValues: deployment.notices.length > 0,
       unscored: horizonProblem(input.parameters),
     };

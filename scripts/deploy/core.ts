@@ -109,6 +109,8 @@ export interface Cancelling extends Omit<Governed, "changes" | "setup"> {
   readonly activation: readonly Step[];
   /** What those calls mean, for the voters. */
   readonly explanation: string;
+  /** What the terms would have done to the DAO's recent proposals. It is kept in the deployment's folder. */
+  readonly describePast: (folder: string) => Promise<string>;
   /** What the DAO's timelock has to do now. */
   readonly findOpenCalls: () => Promise<readonly Step[]>;
 }

@@ -7,6 +7,7 @@ import { findSubmission, findVenusSubmission, readVenusLimit } from "./dao-propo
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
+import { addPast } from "./past/section.ts";
 import type { Step } from "./plan.ts";
 import { proposedSteps, writeProposal } from "./proposal.ts";
 import { askOthers, say } from "./stages.ts";
@@ -44,7 +45,8 @@ export async function askDao(
 ): Promise<void> {
   const { governor, timelock: executor, isVenus = false } = canceller;
   const steps = proposedSteps(open).slice(0, isVenus ? await readVenusLimit(plan, governor) : Infinity);
-  const describe = (attempt: number): string => describeProposal(canceller, steps, attempt);
+  const explained = await addPast(canceller, steps, folder);
+  const describe = (attempt: number): string => describeProposal(explained, steps, attempt);
   const { description, progress, forms } = await (isVenus
     ? findVenusSubmission(plan, governor, steps, describe(1))
     : findSubmission({ plan, chain, fromBlock }, governor, steps, describe));

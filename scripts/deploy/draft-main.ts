@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { getAddress } from "ethers";
 import { readMember } from "../../committee/commands/keys.ts";
-import { cancellerSchema } from "./canceller-parameters.ts";
+import { cancellerSchema, toCancellerTerms } from "./canceller-parameters.ts";
 import { openCanceller } from "./canceller.ts";
 import { DeployError, openChain } from "./chain.ts";
 import type { draftCommand, InputOf } from "./commands.ts";
@@ -11,8 +11,22 @@ import { parseGateParameters } from "./gate-parameters.ts";
 import { findDefaultRounds } from "./gate-rounds.ts";
 import { describeSecondGate, readCancellers } from "./other-cancellers.ts";
 import { ParametersError } from "./parameters.ts";
+import { readPast } from "./past/read.ts";
+import type { PastInput } from "./past/read.ts";
+import { REQUEST_LIMITS } from "./past/request-limit.ts";
+import { adviseOnElevated, describePast } from "./past/words.ts";
 import { Plan } from "./plan.ts";
+import { findDefaultWindow } from "./score-window.ts";
 import { say } from "./stages.ts";
+
+async function showPast(input: PastInput): Promise<void> {
+  say(`Reading the DAO's past, with at most ${REQUEST_LIMITS.total.toLocaleString("en")} requests.`);
+  const past = await readPast(input);
+  say(`\n${describePast(past, input.terms)}\n`);
+
+  const advice = past && adviseOnElevated(past, input.terms);
+  if (advice !== null) say(`${advice}\n`);
+}
 
 /** Writes the parameters of a gate for this governor, unless `deploy` would refuse them. */
 export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCommand>): Promise<void> {
@@ -49,6 +63,10 @@ export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof d
 
   say(`The gate fits ${dao.name}. Its committee scores proposals every ${oracle.roundLength} seconds.`);
   for (const notice of notices) say(notice);
+
+  const terms = toCancellerTerms(canceller, findDefaultWindow(dao, undefined));
+  await showPast({ chain, dao, terms, roundLength: oracle.roundLength, fromBlock: 0 });
+
   say(
     members.length > 0
       ? `Review ${out}, and see the plan: npx breakwater deploy --parameters ${out} --rpc URL`

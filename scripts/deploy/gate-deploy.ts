@@ -27,7 +27,7 @@ export async function deployGate(gate: GateDeployment, key: SigningKey | undefin
     `${reviewed.name} on chain ${chain.chainId}: a risk gate for ${canceller.name}. ${open.length} of ${plan.steps.length} transactions are open.`,
   );
   if (open.length > 0) await showSteps(gate, open);
-  for (const notice of await gate.listNotices()) say(notice);
+  for (const notice of [...gate.quorums, ...(await gate.listNotices())]) say(notice);
 
   if (open.length > 0 && key === undefined) {
     say("Nothing was sent. Add --send and --key to carry the plan out.");

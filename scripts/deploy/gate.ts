@@ -84,7 +84,7 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
     stepOf("Propose the scoring rules to the ModelRegistry", null, propose, 60_000, isProposed),
   );
 
-  const { listNotices } = gate;
+  const { listNotices, quorums } = gate;
   const recorded = isLive ? record : undefined;
   return {
     reviewed,
@@ -96,6 +96,7 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
     committee,
     canceller,
     listNotices,
+    quorums,
     rounds: oracle,
   };
 }

@@ -9,6 +9,9 @@ import type { NetworkParameters } from "./network-parameters.ts";
 import { ParametersError } from "./parameters.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Call, Plan } from "./plan.ts";
+import { checkQuorums, readQuorumTerms } from "./quorum-check.ts";
+import type { QuorumReport } from "./quorum-check.ts";
+import { ONE_BPS } from "./quorums.ts";
 
 const TOKEN = new Abi([
   "function CLOCK_MODE() view returns (string)",
@@ -46,7 +49,29 @@ export async function openGovernance(reader: Plan, governance: Governance, revie
     const input = { breakwater, token, parameters: governance, brake, decimals, ...parameters.oracle };
     return governedBy(createGovernor(plan, input), breakwater, governance, decimals);
   };
-  return { planGovernor, notices };
+  return { planGovernor, notices, checkQuorums: createQuorumCheck(reader, governance, supply, decimals) };
+}
+
+/** The check takes the governor's address, if that is deployed. A file may ask for a gate that only delays. */
+function createQuorumCheck(reader: Plan, governance: Governance, allVotes: bigint, decimals: number) {
+  const terms = termsOf(governance, decimals);
+  const onlyDelays = BigInt(terms.settings.strictQuorumBps) === ONE_BPS && terms.settings.strictDelay > 0;
+  const toBase = (percent: number | bigint) => ({ normal: (allVotes * BigInt(percent)) / 100n, allVotes });
+
+  return async (address: string | undefined, mayRefuse: boolean): Promise<QuorumReport> => {
+    const governor = address === undefined ? null : reader.at("RiskGatedGovernor", address);
+
+    return checkQuorums({
+      section: "governance",
+      decimals,
+      planned: { base: toBase(terms.votes.quorumPercent), terms },
+      deployed: governor && {
+        base: toBase(await governor["quorumNumerator()"]()),
+        terms: await readQuorumTerms(governor),
+      },
+      mayRefuse: mayRefuse && !onlyDelays,
+    });
+  };
 }
 
 type Contracts = ReturnType<typeof createGovernor>;

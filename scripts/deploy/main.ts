@@ -72,7 +72,7 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
   const reopen = () => openDeployment(args.parameters, args.rpc, signer ?? args.from);
   const deployment = await reopen();
   const { plan, chain, folder } = deployment;
-  for (const notice of deployment.notices) say(notice);
+  for (const notice of [...deployment.notices, ...deployment.quorums]) say(notice);
   await checkHorizon(deployment, args.parameters);
   if (deployment.isLive) {
     const replaced = await replace(deployment, reopen, args.send ? key : undefined, signer);

@@ -77,6 +77,7 @@ export const openDeployment = async (
     isLive,
     isChecking,
   });
+  const ofGovernor = await governed?.checkQuorums(known["RiskGatedGovernor"]?.address, !isChecking);
   const input = {
     protocol,
     parameters,
@@ -114,7 +115,10 @@ export const openDeployment = async (
   plan.steps.push(...revocations);
 
   const { notices } = reviewed;
-  const listGateNotices = async (): Promise<readonly string[]> => (await gate?.listNotices()) ?? [];
+  const listGateNotices = async (): Promise<readonly string[]> => [
+    ...(ofGovernor?.warnings ?? []),
+    ...((await gate?.listNotices()) ?? []),
+  ];
   return {
     chain,
     name,
@@ -129,7 +133,9 @@ export const openDeployment = async (
     replacing,
     revocations,
     notices,
-    /** What weakens the gate on the DAO's own governor. */
+    /** The quorums of the gate in votes, as sentences. */
+    quorums: [...(ofGovernor?.quorums ?? []), ...(gate?.quorums ?? [])],
+    /** What weakens the gate. */
     listGateNotices,
     /** What the reviewers should know before they send. */
     advice: async () => [

@@ -74,10 +74,23 @@ export async function startNodes(system: System) {
     /** To the first round from this time on, in unix seconds. */
     skipTo: async (time = 0): Promise<void> => passTo(await findStep(stepS, time)),
 
-    /** To the first round from this point of the governor's clock on. */
-    async reach(timepoint: bigint): Promise<void> {
-      const time = await fork.holdHead(() => dao?.approach(timepoint) ?? Promise.resolve(0));
-      await passTo(await findStep(stepS, time));
+    /**
+     * To the first round from this point of the governor's clock on.
+     * @param act Runs at that point, before the nodes see it.
+     */
+    async reach(timepoint: bigint, act?: () => Promise<void>): Promise<void> {
+      const time = await fork.holdHead(async () => {
+        const reachedAt = (await dao?.approach(timepoint)) ?? 0;
+        if (act === undefined) return reachedAt;
+
+        // The nodes score on a round's first block, so they must see no block before the next round has begun.
+        await fork.mineAt(Math.max(reachedAt, (await fork.now()) + 1));
+        await act();
+        await market.passTo(await findStep(stepS));
+        return null;
+      });
+
+      await (time === null ? awaitRound() : passTo(await findStep(stepS, time)));
     },
 
     /** Mines the next block, and resolves with its number. With `hasPrices`, each feed has a new round in it. */

@@ -10,6 +10,7 @@ import { readGateParameters } from "../deploy/gate-parameters.ts";
 import { openGate } from "../deploy/gate.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
 import { openDeployment } from "../deploy/open.ts";
+import { skipPast } from "../deploy/past/section.ts";
 import type { Step } from "../deploy/plan.ts";
 import { writeJson } from "../deploy/record.ts";
 import { writeKey } from "../dev/deployment.ts";
@@ -141,6 +142,7 @@ async function execute(fork: Fork, executor: string, call: Transaction): Promise
 async function carryOut(fork: Fork): Promise<void> {
   const options = ["--parameters", PARAMETERS_FILE, "--rpc", fork.httpUrl];
   const key = writeKey("deployer", fork.accounts.deployer);
+  skipPast(FOLDER);
 
   for (let round = 0; round < MOST_PROPOSALS; round++) {
     await runBreakwater(["deploy", ...options, "--key", key, "--send"]);

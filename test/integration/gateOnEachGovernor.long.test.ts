@@ -51,6 +51,7 @@ for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
       const grant = await dao.proposeGrant();
       const drain = await dao.propose(dao.pay(90_000), "# A small correction", dao.minnow);
       await dao.untilVote(drain);
+      for (const proposal of [grant, drain]) await dao.vote(proposal, dao.proposer);
       await gate.beginRound();
 
       const address = gate.addressOf(hasSeat(kind) ? "SeatCanceller" : "RiskCanceller");
@@ -64,7 +65,6 @@ for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
         expect([risk.class, risk.reason]).to.deep.equal([riskClass, RISK_REASON.scored]);
       }
 
-      for (const proposal of [grant, drain]) await dao.vote(proposal, dao.proposer);
       await networkHelpers.mine(findPeriods(kind)[1]);
       const cancelled = canceller.filters.ProposalCancelled(drain.id);
       await eventually(

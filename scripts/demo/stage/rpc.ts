@@ -165,6 +165,8 @@ export function holdingHead(source: RpcSource) {
     },
     /** Nobody learns of the action's blocks until another one follows them. */
     hold: async <T>(action: () => Promise<T>): Promise<T> => {
+      if (held !== null) return action();
+
       held = (await source.request({
         method: "eth_getBlockByNumber",
         params: ["latest", false],

@@ -92,8 +92,10 @@ export async function voteOnProposals(system: System): Promise<Findings> {
     const readRisks = () => Promise.all(both.map(({ id }) => dao.canceller.proposalRisk(id)));
     const { opensAfter } = await dao.readStages(harmless.id);
 
-    await clock.reach(opensAfter + 1n);
-    for (const { id } of both) await dao.voteFor(id);
+    // Real voters do not wait for the first score, and their votes count in it.
+    await clock.reach(opensAfter + 1n, async () => {
+      for (const { id } of both) await dao.voteFor(id);
+    });
     await passRoundsUntil(clock, async () => (await readRisks()).every(({ isFinal }) => isFinal));
     const [reason = "The nodes name no reason."] =
       (await clock.readVotes()).find(({ id }) => BigInt(id) === harmless.id)?.why ?? [];
@@ -129,7 +131,7 @@ export async function voteOnProposals(system: System): Promise<Findings> {
           : [`A harmless proposal could not be executed with the normal quorum. ${reason}`]),
       ],
       notes: [
-        `The drain sends the proposer 90 % of ${isEmpty ? "1,000 ether, which the fork gave to the timelock because it has hardly any ether or governance tokens" : "the timelock's ether and governance tokens"}. No other token is tried. The votes are lent on the fork.`,
+        `The drain sends the proposer 90 % of ${isEmpty ? "1,000 ether, which the fork gave to the timelock because it has hardly any ether or governance tokens" : "the timelock's ether and governance tokens"}. No other token is tried. The votes are lent on the fork, and cast before the first score.`,
       ],
       table: {
         head: ["proposal", "score", "class", "end"],

@@ -43,12 +43,16 @@ async function aDao() {
 }
 
 /** Rehearses the parameters of a gate that has these keys. */
-function rehearseFile(chain: NetworkConnection["provider"], keys: object): ReturnType<typeof rehearseOn> {
+function rehearseFile(
+  chain: NetworkConnection["provider"],
+  keys: object,
+  fault?: Parameters<typeof rehearseOn>[3],
+): ReturnType<typeof rehearseOn> {
   const place = aWorkplace();
   const file = join(place.folder, "gate.json");
   writeFileSync(file, JSON.stringify({ chainId: 31_337, committee: { members: [] }, ...keys }));
 
-  return rehearseOn(chain, ["--parameters", file]).finally(() => {
+  return rehearseOn(chain, ["--parameters", file], [], fault).finally(() => {
     place.remove();
   });
 }
@@ -72,8 +76,17 @@ describe("A rehearsal fails", function () {
   it("if the canceller demands no more than the normal quorum, so that a drain outlives the gate", async () => {
     const { chain, options } = await aDao();
     const canceller = { governor: options[1], risk: { elevatedQuorumBps: 100_00, strictQuorumBps: 100_00 } };
+    expect(await readRefusal(rehearseFile(chain, { canceller }))).to.contain("raise no quorum");
 
-    const { drills } = await rehearseFile(chain, { canceller });
+    const { drills } = await rehearseFile(
+      chain,
+      { canceller },
+      {
+        file: "scripts/deploy/quorum-check.ts",
+        right: "mayRefuse && fault !== null",
+        wrong: "false",
+      },
+    );
 
     expect(drills.proposals.summary).to.contain("The drain was executed");
     expect(drills.gate.failures.join()).to.contain("was executed after the gate's retirement");
