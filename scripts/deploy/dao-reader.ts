@@ -40,8 +40,14 @@ function lendMulticall(rpc: Reader): Reader {
   };
 }
 
-export const hasCodeAt = async (rpc: Reader, address: string, { hash }: Block): Promise<boolean> =>
-  (await rpc.send("eth_getCode", [address, { blockHash: hash }], SIGNAL, undefined, true)) !== "0x";
+export const hasCodeAt = async (rpc: Reader, address: string, block?: Block): Promise<boolean> =>
+  (await rpc.send(
+    "eth_getCode",
+    [address, block === undefined ? "latest" : { blockHash: block.hash }],
+    SIGNAL,
+    undefined,
+    true,
+  )) !== "0x";
 
 /** @param block By default the newest. */
 export async function readDaoAt(
@@ -50,8 +56,8 @@ export async function readDaoAt(
   block?: Block,
   history = NO_HISTORY,
 ): Promise<Dao> {
-  block ??= await rpc.head(SIGNAL);
   const reader = (await hasCodeAt(rpc, MULTICALL, block)) ? rpc : lendMulticall(rpc);
+  block ??= await rpc.head(SIGNAL);
   const at = { reader, multicall: lowerHex(MULTICALL), blockHash: block.hash, signal: SIGNAL };
 
   const config: GovernorConfig = {

@@ -60,7 +60,8 @@ async function readToday({
   dao,
 }: CheckedSection): Promise<{ base: QuorumBase; decimals: number } | null> {
   const today = await readDaoAt(chain, dao);
-  const base = await readQuorumBase(today);
+  // An endpoint may have fallen behind since the governor's clock was read.
+  const base = await readQuorumBase(today, (dao.now < today.times.now ? dao.now : today.times.now) - 1n);
 
   return base && { base, decimals: await readVoteDecimals(today) };
 }

@@ -47,7 +47,7 @@ export async function readQuorumBase(dao: Dao, voteStart = dao.times.now - 1n): 
     readPower({ id: 0n, voteStart }, null, dao),
   ]);
 
-  return normal === null || totalSupply === null ? null : { normal, allVotes: BigInt(totalSupply) };
+  return normal === null || totalSupply == null ? null : { normal, allVotes: BigInt(totalSupply) };
 }
 
 /** A token without decimals, such as an NFT, has whole votes. */

@@ -82,7 +82,7 @@ describe("the section canceller of the parameters", function () {
     const timelock = await deployTimelock();
     const governor = await deployScripted({
       "timelock()": ["address", timelock.target],
-      "token()": ["address", world.dao.token.target],
+      "token()": ["address", await deployScripted({ "getPastTotalSupply(uint256) 0": ["uint256", 25] })],
       "COUNTING_MODE()": ["string", "support=bravo&quorum=for,abstain"],
       "CLOCK_MODE()": ["string", "mode=timestamp"],
       "clock()": ["uint48", 1],
