@@ -65,6 +65,16 @@ describe("npx breakwater deploy with a governor", function () {
     expect(await example.deploy("deployer").catch(String)).to.contain("is no token that counts votes");
   });
 
+  it("refuses terms that raise no quorum", async () => {
+    const { example, governance } = dao;
+    const limits = { quorumBps: 300_00, quorumShareBps: 40, extraDelay: 2_592_000 };
+    example.edit((file) => (file["governance"] = { ...governance, limits }));
+
+    expect(await example.deploy("deployer").catch(String)).to.contain(
+      "governance.limits.quorumShareBps (40)",
+    );
+  });
+
   it("makes it the timelock's one proposer, and tells the nodes to score its proposals", async () => {
     const { example, governance } = dao;
     example.edit((file) => ([file["governance"], file.timelock.proposers] = [governance, []]));
@@ -72,6 +82,7 @@ describe("npx breakwater deploy with a governor", function () {
     await example.sign();
     expect(await example.check())
       .to.match(GREEN)
+      .and.contain("Under the deployed terms")
       .and.contain("ok    governor and its gate");
     const governor = example.addressOf("RiskGatedGovernor");
     expect([await proposes(example, governor), await proposes(example, DAO)]).to.deep.equal([true, false]);

@@ -128,10 +128,13 @@ function describeLowering(
 ): string {
   const before = toQuorums(today, terms);
   const after = toQuorums(today, lower);
+  const isPartial = proposals.some((one) => judge(one, terms) === "unknown");
+  const countStopped = (tried: QuorumTerms): string =>
+    `${isPartial ? "at least " : ""}${countStoppedAsElevated(proposals, tried)}`;
 
   return trueOf([
-    `The Elevated quorum would have stopped ${countStoppedAsElevated(proposals, terms)} of ${proposals.length} executed proposals, which is more than 1 in ${TOLERATED_ONE_IN}.`,
-    `Consider setting canceller.risk.elevatedQuorumBps to ${lower.settings.elevatedQuorumBps}, which would have stopped ${countStoppedAsElevated(proposals, lower)}.`,
+    `The Elevated quorum would have stopped ${countStopped(terms)} of ${proposals.length} executed proposals, which is more than 1 in ${TOLERATED_ONE_IN}.`,
+    `Consider setting canceller.risk.elevatedQuorumBps to ${lower.settings.elevatedQuorumBps}, which would have stopped ${countStopped(lower)}.`,
     "That gives up protection: an attack that is only Elevated, such as hostile new code or a false price source, then needs",
     `${formatVotes(after.Elevated, decimals)} votes in place of ${formatVotes(before.Elevated, decimals)}.`,
     after.Elevated === after.Low &&
@@ -139,7 +142,7 @@ function describeLowering(
   ]).join(" ");
 }
 
-/** Null if the Elevated quorum is known to fit. No protection is given up for proposals whose class is unread. */
+/** Null if no turnout speaks against the Elevated quorum. No protection is given up for proposals whose class is unread. */
 export function adviseOnElevated(past: DaoPast, terms: QuorumTerms): string | null {
   const lower = suggestTerms(past.proposals, terms);
   if (lower !== null) return describeLowering(past, terms, lower);

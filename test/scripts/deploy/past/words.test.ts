@@ -79,6 +79,12 @@ describe("adviseOnElevated", () => {
       .and.contain("only Strict");
   });
 
+  it("gives its counts as lower bounds while a class is unread", () => {
+    const past = aPast([{ turnout: 500n }, { turnout: 450n, riskClass: null }], 10);
+
+    expect(adviseOnElevated(past, TERMS)).to.contain("stopped at least 1 of 10").and.contain("to 12500");
+  });
+
   it("warns of unread classes, and lowers nothing for them", () => {
     expect(adviseOnElevated(aPast([{ turnout: 450n, riskClass: null }], 10), TERMS))
       .to.contain("up to 1 of 10")
