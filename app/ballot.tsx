@@ -4,7 +4,7 @@ import { Fold } from "./chart.tsx";
 import { isAddress, votes } from "./format.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
 import type { ActionView, BallotView } from "./vote-view/action.ts";
-import { advance, ballotOf, castVote, delegate, delegationOf, recordExemption } from "./wallet.ts";
+import { advance, ballotOf, castVote, delegate, delegationOf, listSides, recordExemption } from "./wallet.ts";
 import type { Sending, Support, Transaction } from "./wallet.ts";
 
 const CHOICES = [
@@ -12,6 +12,9 @@ const CHOICES = [
   ["against", "Vote against"],
   ["abstain", "Abstain"],
 ] as const satisfies readonly (readonly [Support, string])[];
+
+const listChoices = (vote: VoteState): readonly (typeof CHOICES)[number][] =>
+  CHOICES.filter(([support]) => listSides(vote).includes(support));
 
 interface ActionProps {
   readonly vote: VoteState;
@@ -54,7 +57,7 @@ function OpenBallot({ vote, chainId, onDone, status, warning }: ActionProps & Ba
             How to vote
           </button>
         ) : (
-          CHOICES.map(([support, name]) => (
+          listChoices(vote).map(([support, name]) => (
             <button
               key={support}
               type="button"
@@ -87,7 +90,7 @@ function BallotToCopy({ vote, chainId }: Pick<ActionProps, "vote" | "chainId">) 
     <Copy id="transaction" transaction={ballotOf(vote, support)} chainId={chainId}>
       <fieldset>
         <legend>Your vote</legend>
-        {CHOICES.map(([choice, name]) => (
+        {listChoices(vote).map(([choice, name]) => (
           <label key={choice}>
             <input
               type="radio"

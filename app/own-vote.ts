@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
-import { SELECTORS, SUPPORT, chainOf, hasVoted, powerOf, read, word } from "./wallet.ts";
+import { SELECTORS, ballotOf, chainOf, hasVoted, listSides, powerOf, read, word } from "./wallet.ts";
 import type { Provider, Support } from "./wallet.ts";
 import { useWallet } from "./wallets.ts";
 
@@ -24,11 +24,13 @@ const VOTE_TOPICS = [
 
 const wordAt = (data: string, index: number): string => data.slice(2 + 64 * index, 66 + 64 * index);
 
-const toSupport = (side: string): Support | undefined =>
-  (Object.keys(SUPPORT) as Support[]).find((support) => word(SUPPORT[support]) === side);
+/** A governor records a side as its ballot has it: in the word behind the selector and the proposal's id. */
+const toSupport = (side: string, vote: VoteState): Support | undefined =>
+  listSides(vote).find((support) => side !== "" && ballotOf(vote, support).data.startsWith(side, 10 + 64));
 
 /** OpenZeppelin's governor keeps a voter's side only in its events. Many endpoints refuse to search them all. */
-async function readSideFromEvents({ governor, id }: VoteState, account: string, wallet: Provider) {
+async function readSideFromEvents(vote: VoteState, account: string, wallet: Provider) {
+  const { governor, id } = vote;
   const filter = { address: governor, fromBlock: "0x0", topics: [VOTE_TOPICS, `0x${word(account)}`] };
   const logs = await wallet.request({ method: "eth_getLogs", params: [filter] }).catch(() => null);
   if (!Array.isArray(logs)) return undefined;
@@ -36,7 +38,7 @@ async function readSideFromEvents({ governor, id }: VoteState, account: string, 
   const own = (logs as readonly { readonly data: string }[]).filter(
     ({ data }) => wordAt(data, 0) === word(id),
   );
-  return findOnlySide(own.map(({ data }) => toSupport(wordAt(data, 1))));
+  return findOnlySide(own.map(({ data }) => toSupport(wordAt(data, 1), vote)));
 }
 
 /** Some governors let a voter split its votes. */
@@ -49,7 +51,7 @@ async function readSide(vote: VoteState, account: string, wallet: Provider): Pro
 
   const data = `${SELECTORS["getReceipt(uint256,address)"]}${word(vote.id)}${word(account)}`;
   const receipt = await read(wallet, { to: vote.governor, data });
-  return toSupport(wordAt(receipt ?? "", 1)) ?? readSideFromEvents(vote, account, wallet);
+  return toSupport(wordAt(receipt ?? "", 1), vote) ?? readSideFromEvents(vote, account, wallet);
 }
 
 async function readOwnVote(vote: VoteState, chainId: number, account: string, wallet: Provider) {

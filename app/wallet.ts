@@ -34,7 +34,7 @@ const encode = ([name, ...args]: Call): Hex => `${SELECTORS[name]}${args.map(wor
 export const SUPPORT = { against: 0, for: 1, abstain: 2 } as const;
 export type Support = keyof typeof SUPPORT;
 
-type Proposal = Pick<VoteState, "governor" | "id">;
+type Proposal = Pick<VoteState, "governor" | "id" | "ballots">;
 
 export interface Transaction {
   readonly to: string;
@@ -42,12 +42,18 @@ export interface Transaction {
   readonly data: string;
 }
 
-/** The transaction that casts a vote, whoever sends it. */
-export const ballotOf = ({ governor, id }: Proposal, support: Support): Transaction => ({
-  to: governor,
-  value: "0x0",
-  data: encode(["castVote(uint256,uint8)", id, SUPPORT[support]]),
-});
+/** The votes that the governor takes. */
+export const listSides = ({ ballots }: Proposal): readonly Support[] =>
+  Object.keys(ballots ?? SUPPORT) as Support[];
+
+/** The transaction that casts a vote, whoever sends it. A state from an older node has no ballots, and means the usual ones. */
+export function ballotOf({ governor, id, ballots }: Proposal, support: Support): Transaction {
+  const data =
+    ballots === undefined ? encode(["castVote(uint256,uint8)", id, SUPPORT[support]]) : ballots[support];
+  if (data === undefined) throw new BallotError("This governor takes no such vote. Nothing was sent.");
+
+  return { to: governor, value: "0x0", data };
+}
 
 export const delegationOf = (token: string, delegate: string): Transaction => ({
   to: token,

@@ -12,7 +12,8 @@ import {
 } from "../proposals/chain/cancel-calls.ts";
 import { listCalldatas } from "../proposals/chain/canceller.ts";
 import type { Canceller, Demand, ProposalCalls } from "../proposals/chain/canceller.ts";
-import { NO_EXPIRATION, guardianSeatAbi } from "../proposals/chain/find-cancellers.ts";
+import { NO_EXPIRATION } from "../proposals/chain/governors/governor.ts";
+import { SEATS } from "../proposals/chain/governors/table.ts";
 import { calldataOf } from "../proposals/decode/calls.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
 import type { VoteState } from "./types.ts";
@@ -49,10 +50,9 @@ function findGateEnd(governor: Hex, canceller: Canceller, calls: ProposalCalls):
     listSentTo(target).some((sent) => sent.startsWith(data));
 
   // These are all that the canceller's `isActive` depends on: its role, its seat, and the governor's timelock.
-  const its = guardianSeatAbi.at(governor);
   const keeping =
     kind === "seat"
-      ? [its._setGuardian(roleSource), its.setProposalGuardian([roleSource, NO_EXPIRATION])]
+      ? SEATS.map(({ give }) => give(governor, { account: roleSource, expiration: NO_EXPIRATION }))
       : [];
   const changes = ({ data }: { readonly data: Hex }): boolean =>
     listSentTo(governor).some(

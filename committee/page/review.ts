@@ -67,9 +67,9 @@ export async function examineProposal(
   const vote = voteOf(snapshot, governor, marketId);
   const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
 
-  return async ({ block, at, cancellers, isGateUnknown, votesAt }) => {
+  return async ({ block, at, kind, cancellers, isGateUnknown, votesAt }) => {
     const addresses = cancellers.map(({ address }) => address);
-    const terms = await readGovernor(governor, block, at, addresses);
+    const terms = await readGovernor(governor, block, at, addresses, kind);
     const live = (await readVote(vote, snapshot, terms, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 

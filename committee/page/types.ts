@@ -251,6 +251,8 @@ export interface VoteState {
   readonly unchecked?: readonly string[];
   /** Scores that must be low enough when it is executed. */
   readonly conditions?: readonly ConditionState[];
+  /** What to send to the governor for each vote that it takes. */
+  readonly ballots?: Readonly<Partial<Record<"for" | "against" | "abstain", Hex>>>;
   /** What to send to the governor to queue it, and to execute it; `queue` is null where there is no timelock. */
   readonly steps?: { readonly queue: Hex | null; readonly execute: Hex; readonly value: string } | null;
   /**

@@ -2,9 +2,11 @@ import type { PinnedRpc } from "../chain/rpc.ts";
 import { readDemands, readNormalQuorum, readRisk } from "../proposals/chain/canceller.ts";
 import type { ProposalCalls, ProposalRisk } from "../proposals/chain/canceller.ts";
 import { readTimepoints } from "../proposals/chain/clock.ts";
-import { bravoAbi, readCount, readCounting } from "../proposals/chain/dialects.ts";
+import { toCounting } from "../proposals/chain/dialects.ts";
 import { findCancellers } from "../proposals/chain/find-cancellers.ts";
-import { calldataOf } from "../proposals/decode/calls.ts";
+import type { GovernorKind } from "../proposals/chain/governors/governor.ts";
+import { askAt, readKind } from "../proposals/chain/governors/table.ts";
+import { warnOfEqualCalls } from "../proposals/chain/obstacles.ts";
 import { ETHER } from "../proposals/effects/called.ts";
 import { accountOf } from "../proposals/effects/list.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
@@ -85,22 +87,17 @@ export type Governor = Awaited<ReturnType<typeof readGovernor>>;
 export async function readVote(
   vote: VoteState,
   snapshot: ProposalSnapshot,
-  { times, timelock, cancellers, bands, counting }: Governor,
+  { kind, times, timelock, cancellers, bands, counting }: Governor,
   at: PinnedReader,
   oracle?: Hex,
   calls: ProposalCalls = listCalls(snapshot),
 ): Promise<VoteState | null> {
   const { governor, tally, token } = vote;
   const id = BigInt(vote.id);
-  const views = [
-    governorAbi.at(governor).state(id),
-    governorAbi.at(governor).proposalDeadline(id),
-    governorAbi.at(governor).proposalEta(id),
-    votesAbi.at(token ?? governor).decimals(),
-  ] as const;
-  const [[state, deadline, eta, decimals], { votes, bravoEta }, conditions] = await Promise.all([
+  const views = [governorAbi.at(governor).state(id), votesAbi.at(token ?? governor).decimals()] as const;
+  const [[state, decimals], { votes, end: deadline, eta }, conditions] = await Promise.all([
     readOptionalViews(views, at),
-    readCount(governor, id, at),
+    kind.readProgress(governor, id, askAt(at)),
     readConditions(snapshot, at, oracle),
   ]);
   if (state === null) return null;
@@ -116,10 +113,15 @@ export async function readVote(
   if (gate === null && bands !== null && cancellers.length === 0)
     throw silence(governorAbi.at(governor).proposalRisk(id));
 
+  const awaitsQueue = ["pending", "active", "succeeded"].includes(shown);
+  const obstacles = awaitsQueue ? await warnOfEqualCalls(snapshot.actions ?? [], timelock, askAt(at)) : [];
+  const warned =
+    obstacles.length === 0 ? vote : { ...vote, warnings: [...(vote.warnings ?? []), ...obstacles] };
+
   return {
-    ...vote,
+    ...warned,
     ...(cancellers.length > 0 &&
-      (await describeCancellers({ ...vote, state: shown }, { cancellers, demands, calls }, at))),
+      (await describeCancellers({ ...warned, state: shown }, { cancellers, demands, calls }, at))),
     conditions,
     state: shown,
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,
@@ -139,14 +141,11 @@ export async function readVote(
       decimals: Number(decimals ?? (token == null ? TOKEN_DECIMALS : 0)),
     },
     risk: gate && riskOf(gate, bands),
-    steps: stepsOf(
-      snapshot,
-      calls.descriptionHash,
-      governor,
-      timelock !== null || bravoEta !== null,
-      bravoEta !== null,
+    ballots: Object.fromEntries(
+      Object.entries(kind.ballots(governor, id)).map(([side, { data }]) => [side, data]),
     ),
-    executableAt: Number(eta ?? bravoEta) || null,
+    steps: stepsOf(snapshot, calls.descriptionHash, governor, timelock !== null, kind),
+    executableAt: Number(eta) || null,
   };
 }
 
@@ -218,23 +217,23 @@ function stepsOf(
   descriptionHash: Hex,
   governor: Hex,
   hasTimelock: boolean,
-  isBravo: boolean,
+  kind: GovernorKind,
 ): NonNullable<VoteState["steps"]> | null {
-  const { id, actions, description, accounts, assets } = snapshot;
+  const { actions, description, accounts, assets } = snapshot;
   if (actions === null || description === null) return null;
-  const values = actions.map(({ value }) => value);
-  const calls = [
-    actions.map(({ target }) => target),
-    values,
-    actions.map(calldataOf),
-    descriptionHash,
-  ] as const;
-  const encode = (step: "queue" | "execute") =>
-    (isBravo ? bravoAbi.at(governor)[step](BigInt(id)) : governorAbi.at(governor)[step](...calls)).data;
-  // Bravo passes the calls' ether on from whoever executes. OpenZeppelin's timelock pays what it has.
-  const held = isBravo || accounts === null ? 0n : (assets[ETHER]?.balances[accounts.executor] ?? 0n);
-  const value = sum(values) > held ? sum(values) - held : 0n;
-  return { queue: hasTimelock ? encode("queue") : null, execute: encode("execute"), value: value.toString() };
+
+  const proposal = { ...listCalls(snapshot), descriptionHash };
+  const sent = sum(proposal.values);
+  const held =
+    kind.etherFrom === "sender" || accounts === null
+      ? 0n
+      : (assets[ETHER]?.balances[accounts.executor] ?? 0n);
+
+  return {
+    queue: hasTimelock ? kind.queue(governor, proposal).data : null,
+    execute: kind.execute(governor, proposal).data,
+    value: String(sent > held ? sent - held : 0n),
+  };
 }
 
 export const UNREAD_VOTES =
@@ -259,25 +258,30 @@ interface Bands {
 /**
  * What all of a governor's votes have in common.
  * @param candidates contracts that may gate it
+ * @param knownKind saves a request
  */
 export async function readGovernor(
   governor: Hex,
   block: Block,
   at: PinnedRpc,
   candidates: readonly (Hex | undefined)[] = [],
+  knownKind?: GovernorKind,
 ) {
-  const views = [governorAbi.at(governor).riskSettings(), governorAbi.at(governor).timelock()] as const;
-  const [[ownBands, timelock], times, counting] = await Promise.all([
-    readOptionalViews(views, at),
+  const ask = askAt(at);
+  const kind = knownKind ?? (await readKind(governor, ask));
+  const [ownBands, [timelock = null], times, countingMode] = await Promise.all([
+    ask(governorAbi.at(governor).riskSettings()),
+    kind.readTimelocks(governor, ask),
     readTimepoints(governor, block, at),
-    readCounting(governor, at),
+    kind.readCountingMode(governor, ask),
   ]);
 
   const cancellers = await findCancellers(governor, timelock, candidates, at);
   const canceller = (cancellers.find(({ isRetired }) => !isRetired) ?? cancellers[0])?.address ?? null;
   return {
+    kind,
     times,
-    counting,
+    counting: toCounting(countingMode),
     timelock,
     canceller,
     cancellers,

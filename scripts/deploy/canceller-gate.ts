@@ -1,5 +1,5 @@
 // A planned gate, and the calls of the DAO that switch it on.
-import { NO_EXPIRATION, guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import { NO_EXPIRATION } from "../../committee/proposals/chain/governors/governor.ts";
 import type {
   GuardianSeat,
   ProposalOracle,
@@ -72,13 +72,12 @@ export function listActivation(
 
 export function listSeating(gate: Gate): readonly Step[] {
   const { dao, seat } = gate;
-  if (seat === null) return [];
+  if (seat === null || dao.governorKind.seat === undefined) return [];
 
-  const governor = guardianSeatAbi.at(dao.governor);
-  const { data } =
-    dao.kind === "venus"
-      ? governor._setGuardian(addressOf(seat))
-      : governor.setProposalGuardian([addressOf(seat), NO_EXPIRATION]);
+  const { data } = dao.governorKind.seat.give(dao.governor, {
+    account: addressOf(seat),
+    expiration: NO_EXPIRATION,
+  });
 
   return [
     toVotedStep(

@@ -83,7 +83,7 @@ async function listUngated({ dao, standing }: CheckedSection): Promise<readonly 
   if (ungated <= 0n) return [];
 
   return [
-    dao.kind === "venus"
+    dao.hasProposalTypes
       ? `Proposals of the faster types are not gated for the next ${ungated} blocks, since their voting delay is shorter.`
       : `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
   ];

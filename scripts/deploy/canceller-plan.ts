@@ -87,7 +87,6 @@ export function planCanceller(section: CheckedSection, plan: Plan, breakwater: E
     governor: dao.governor,
     timelock: dao.timelock,
     name: dao.name,
-    isVenus: dao.kind === "venus",
     fromBlock: section.governorCreatedIn,
     oracle: addressOf(proposalOracle),
     address: addressOf(canceller),

@@ -1,5 +1,5 @@
 // How a gate on the chain differs from its parameters, and which calls mend that.
-import { NO_EXPIRATION, guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import { NO_EXPIRATION } from "../../committee/proposals/chain/governors/governor.ts";
 import { listActivation, listSeating, nameRoleSource, toVotedStep } from "./canceller-gate.ts";
 import type { Difference, Gate } from "./canceller-gate.ts";
 import { compareSettings } from "./canceller-settings.ts";
@@ -62,9 +62,9 @@ async function compareActivation(gate: Gate): Promise<readonly Difference[]> {
 /** On Compound, the gate ends without a vote when the seat expires. */
 async function compareExpiry(gate: Gate): Promise<readonly Difference[]> {
   const { dao, seat, reader } = gate;
-  if (seat === null || dao.kind !== "compound" || !(await seat.isHeld())) return [];
+  const view = dao.governorKind.seat?.holder(dao.governor);
+  if (seat === null || view === undefined || !(await seat.isHeld())) return [];
 
-  const view = guardianSeatAbi.at(dao.governor).proposalGuardian();
   const { expiration } = await requireAnswer(reader, dao.governor, view);
   if (expiration === NO_EXPIRATION) return [];
 

@@ -101,8 +101,6 @@ export interface Cancelling extends Omit<Governed, "changes" | "setup"> {
   readonly timelock: string;
   /** The governor's other cancellers, which still gate proposals. */
   readonly formerCancellers?: readonly string[];
-  /** Venus's governor takes proposals in Governor Bravo's form. */
-  readonly isVenus?: boolean;
   /** No event of the governor is older. */
   readonly fromBlock: number;
   /** The calls of the DAO's timelock that switch the gate on. */

@@ -1,26 +1,22 @@
 // Finds how a canceller can stop a governor's proposals: with a role in its timelock, or from its guardian's seat.
-import { ZeroAddress } from "ethers";
-import { governorAbi } from "../../committee/lib/abi.ts";
+import { ZeroAddress, getAddress } from "ethers";
 import { Abi } from "../../committee/lib/calls.ts";
-import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
-import {
-  CANCELLER_ROLE,
-  PROPOSER_ROLE,
-  guardianSeatAbi,
-} from "../../committee/proposals/chain/find-cancellers.ts";
+import { bravoAbi } from "../../committee/proposals/chain/dialects.ts";
+import { CANCELLER_ROLE, PROPOSER_ROLE } from "../../committee/proposals/chain/find-cancellers.ts";
+import type { GovernorKind } from "../../committee/proposals/chain/governors/governor.ts";
+import { recogniseGovernor } from "../../committee/proposals/chain/governors/table.ts";
 import { refusal, requireAnswer } from "./dao-refusal.ts";
-import { addressFrom, answerOf, orNull } from "./listings.ts";
+import { addressFrom, answerOf, askWith, orNull } from "./listings.ts";
 import type { Plan } from "./plan.ts";
 
 const LEAST_DELAY_SECONDS = 3_600n;
-export const VENUS_TYPES = [0, 1, 2] as const;
 
 const ADMINISTERED = new Abi(["function admin() view returns (address)"]);
 
 export interface DaoExecutor {
-  /** "timelock" is a `TimelockController`. The other two kinds of governor have a guardian's seat. */
-  readonly kind: "timelock" | "compound" | "venus";
-  /** Of Venus's three, the one of normal proposals. */
+  /** Where the canceller acts: in a `TimelockController`, or from the guardian's seat. */
+  readonly kind: "timelock" | "seat";
+  /** That of normal proposals. */
   readonly timelock: string;
   /** The shortest wait between the queueing and the execution. */
   readonly delaySeconds: bigint;
@@ -28,12 +24,16 @@ export interface DaoExecutor {
   readonly role: "CANCELLER_ROLE" | "PROPOSER_ROLE";
 }
 
+/** The governor of a Compound timelock, which names it as its admin; undefined for any other executor. */
+export async function findGovernorOf(reader: Plan, executor: string): Promise<string | undefined> {
+  const admin = await addressFrom(reader, ADMINISTERED.at(executor).admin());
+
+  return admin !== null && (await recogniseGovernor(admin, askWith(reader))) !== null ? admin : undefined;
+}
+
 /** Rejects with a `ParametersError` that names the cause and the way out. */
-export async function readExecutor(reader: Plan, governor: string): Promise<DaoExecutor> {
-  const ofVenus = await addressFrom(reader, dialectAbi.at(governor).proposalTimelocks(0));
-  const executor = await (ofVenus === null
-    ? readTimelock(reader, governor)
-    : readVenusSeat(reader, governor, ofVenus));
+export async function readExecutor(reader: Plan, governor: string, kind: GovernorKind): Promise<DaoExecutor> {
+  const executor = await readTimelock(reader, governor, kind);
 
   if (executor.delaySeconds >= LEAST_DELAY_SECONDS) return executor;
   throw refusal(
@@ -43,22 +43,20 @@ export async function readExecutor(reader: Plan, governor: string): Promise<DaoE
   );
 }
 
-async function readTimelock(reader: Plan, governor: string): Promise<DaoExecutor> {
-  const mode = await answerOf(reader, dialectAbi.at(governor).COUNTING_MODE());
-  if (mode === null && (await answerOf(reader, bravoAbi.at(governor).quorumVotes())) !== null)
-    throw refusal(
-      governor,
-      "is a Governor Bravo, whose timelock has no role for a canceller, and it lacks the guardian's seat that Venus's has",
-    );
-
-  const address = await addressFrom(reader, governorAbi.at(governor).timelock());
-  if (address === null || address === ZeroAddress)
+async function readTimelock(reader: Plan, governor: string, kind: GovernorKind): Promise<DaoExecutor> {
+  const timelocks = await kind.readTimelocks(governor, askWith(reader));
+  const [address = ZeroAddress, ...others] = timelocks.map((one) => getAddress(one ?? ZeroAddress));
+  if (address === ZeroAddress)
     throw refusal(governor, "has no timelock, so no proposal waits where it could be cancelled");
 
   const timelock = reader.at("TimelockController", address);
   const delaySeconds = await orNull(timelock.getMinDelay());
-  if (delaySeconds === null || (await orNull(timelock.PROPOSER_ROLE())) !== PROPOSER_ROLE)
-    return readCompoundSeat(reader, governor, address);
+  if (
+    others.length > 0 ||
+    delaySeconds === null ||
+    (await orNull(timelock.PROPOSER_ROLE())) !== PROPOSER_ROLE
+  )
+    return readSeat(reader, governor, kind, [address, ...others]);
 
   if (!(await timelock.hasRole(PROPOSER_ROLE, governor))) {
     throw refusal(
@@ -86,26 +84,26 @@ async function readTimelock(reader: Plan, governor: string): Promise<DaoExecutor
   return { kind: "timelock", timelock: address, delaySeconds, role };
 }
 
-async function readCompoundSeat(reader: Plan, governor: string, timelock: string): Promise<DaoExecutor> {
+async function readSeat(
+  reader: Plan,
+  governor: string,
+  { seat }: GovernorKind,
+  [timelock, ...others]: readonly [string, ...string[]],
+): Promise<DaoExecutor> {
   const delaySeconds = await answerOf(reader, bravoAbi.at(timelock).delay());
   if (delaySeconds === null)
     throw refusal(governor, `uses a timelock (${timelock}) that has no role for a canceller`);
 
-  if ((await answerOf(reader, guardianSeatAbi.at(governor).proposalGuardian())) === null)
+  if (seat === undefined)
     throw refusal(
       governor,
       `uses a Compound timelock (${timelock}) that has no role for a canceller, and it has no guardian's seat`,
     );
 
-  await requireControl(reader, governor, timelock);
-  return { kind: "compound", timelock, delaySeconds, role: "CANCELLER_ROLE" };
-}
-
-async function readVenusSeat(reader: Plan, governor: string, timelock: string): Promise<DaoExecutor> {
-  await requireAnswer(reader, governor, guardianSeatAbi.at(governor).guardian());
+  await requireAnswer(reader, governor, seat.holder(governor));
   await requireControl(reader, governor, timelock);
 
-  const admin = await addressFrom(reader, ADMINISTERED.at(governor).admin());
+  const admin = seat.admin === undefined ? timelock : await addressFrom(reader, seat.admin(governor));
   if (admin !== timelock) {
     throw refusal(
       governor,
@@ -115,15 +113,12 @@ async function readVenusSeat(reader: Plan, governor: string, timelock: string): 
   }
 
   const delays = await Promise.all(
-    VENUS_TYPES.map(async (type) => {
-      const its = await requireAnswer(reader, governor, dialectAbi.at(governor).proposalTimelocks(type));
-      return requireAnswer(reader, governor, bravoAbi.at(its).delay());
-    }),
+    others.map((other) => requireAnswer(reader, governor, bravoAbi.at(other).delay())),
   );
   return {
-    kind: "venus",
+    kind: "seat",
     timelock,
-    delaySeconds: delays.reduce((a, b) => (a < b ? a : b)),
+    delaySeconds: delays.reduce((a, b) => (a < b ? a : b), delaySeconds),
     role: "CANCELLER_ROLE",
   };
 }

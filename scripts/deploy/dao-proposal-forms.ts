@@ -2,10 +2,18 @@
 import { AbiCoder, id as hashOfText, keccak256 } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
-import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import { findType } from "../../committee/proposals/chain/governors/governor.ts";
+import type {
+  CallLists,
+  GovernorKind,
+  ProposalDraft,
+  SubmittedProposal,
+} from "../../committee/proposals/chain/governors/governor.ts";
+import { USUAL_KIND, readKind } from "../../committee/proposals/chain/governors/table.ts";
 import type { Chain } from "./chain.ts";
 import { eventsOf } from "./check-roles.ts";
-import { answerOf } from "./listings.ts";
+import { answerOf, askWith } from "./listings.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import { argumentsOf } from "./timelock.ts";
 
@@ -15,13 +23,7 @@ const NUMBERING = new Abi([
   "function hashProposal(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) view returns (uint256)",
 ]);
 
-const VENUS = new Abi([
-  "function propose(address[] targets, uint256[] values, string[] signatures, bytes[] calldatas, string description, uint8 proposalType) returns (uint256)",
-  "function getActions(uint256 id) view returns (address[] targets, uint256[] values, string[] signatures, bytes[] calldatas)",
-  "function proposalMaxOperations() view returns (uint256)",
-]);
-const NORMAL_TYPE = 0;
-/** A proposal that is still under way is among so many of Venus's newest. */
+/** A proposal that is still under way is among so many of the newest. */
 const SEARCHED_PROPOSALS = 100n;
 
 /** The values of `IGovernor.ProposalState` in which a proposal can still be executed, with what comes next. */
@@ -34,13 +36,31 @@ const UNDER_WAY: ReadonlyMap<bigint | null, string> = new Map([
 const CANCELED = 2n;
 const QUEUED = 5n;
 
+/** The governor's calldata. `queue` and `execute` are null while they need a number that the proposal does not have yet. */
+export type Forms = Readonly<Record<"propose" | "queue" | "execute", string | null>>;
+
 export interface Submission {
   readonly description: string;
   /** Where the governor has the proposal already: how far it has come. */
   readonly progress: string | undefined;
-  /** The governor's calldata, where it is not OpenZeppelin's for this text. `queue` and `execute` are null until the proposal has its id. */
-  readonly forms?: Readonly<Record<"propose" | "queue" | "execute", string | null>>;
+  /** Absent where the calls and the description decide them. */
+  readonly forms?: Forms;
 }
+
+function toLists(calls: readonly Call[]): CallLists {
+  const [targets, values, calldatas] = argumentsOf(calls);
+
+  return { targets, values, calldatas };
+}
+
+const encodeSteps = (
+  kind: GovernorKind,
+  governor: string,
+  proposal: SubmittedProposal,
+): Omit<Forms, "propose"> => ({
+  queue: kind.queue(governor, proposal).data,
+  execute: kind.execute(governor, proposal).data,
+});
 
 /** A governor takes the same calls with the same description only once, so a later attempt gets another description. */
 async function chooseText(
@@ -88,9 +108,13 @@ export async function findSubmission(
   steps: readonly Step[],
   describe: (attempt: number) => string,
 ): Promise<Submission> {
+  const kind = await readKind(governor, askWith(source.plan));
+  if (kind.numbering !== undefined)
+    return submitAs(source.plan, governor, kind, { ...toLists(steps), description: describe(1), type: 0n });
+
   const own = await chooseText(source.plan, governor, steps, describe);
 
-  return (await findUnderWay(source, governor, steps, own.description)) ?? own;
+  return (await findUnderWay(source, governor, kind, steps, own.description)) ?? own;
 }
 
 const CREATED = ["uint256", "address", "address[]", "uint256[]", "string[]", "bytes[]", "uint256", "uint256"];
@@ -102,6 +126,7 @@ const CREATED = ["uint256", "address", "address[]", "uint256[]", "string[]", "by
 async function findUnderWay(
   { plan, chain, fromBlock }: GovernorSource,
   governor: string,
+  kind: GovernorKind,
   steps: readonly Step[],
   description: string,
 ): Promise<Submission | undefined> {
@@ -115,7 +140,7 @@ async function findUnderWay(
     `ProposalCreated(${CREATED.join()},string)`,
   );
 
-  const live: { state: bigint; name: string; hash: string }[] = [];
+  const live: { id: bigint; state: bigint; name: string; hash: string }[] = [];
   for (const { data } of logs) {
     // The text is read as bytes, because it need not be valid UTF-8.
     const fields = [...AbiCoder.defaultAbiCoder().decode([...CREATED, "bytes"], data)].map(String);
@@ -124,13 +149,12 @@ async function findUnderWay(
 
     const state = await readState(plan, governor, BigInt(id));
     if (state !== null && UNDER_WAY.has(state))
-      live.push({ state, name: `${id} by ${proposer}`, hash: keccak256(text) });
+      live.push({ id: BigInt(id), state, name: `${id} by ${proposer}`, hash: keccak256(text) });
   }
 
   const [found, ...others] = live.toSorted((a, b) => Number(b.state - a.state));
   if (found === undefined) return undefined;
 
-  const calls = governorAbi.at(governor);
   const sentences = [
     UNDER_WAY.get(found.state),
     `It is proposal ${found.name}${found.hash === hashOfText(description) ? "" : ", whose text differs from that of proposal.md"}`,
@@ -141,48 +165,67 @@ async function findUnderWay(
     description,
     progress: sentences.join(". "),
     forms: {
-      propose: calls.propose(targets, values, calldatas, description).data,
-      queue: calls.queue(targets, values, calldatas, found.hash).data,
-      execute: calls.execute(targets, values, calldatas, found.hash).data,
+      propose: kind.propose(governor, { targets, values, calldatas, description, type: 0n }).data,
+      ...encodeSteps(kind, governor, {
+        id: found.id,
+        targets,
+        values,
+        calldatas,
+        descriptionHash: found.hash,
+      }),
     },
   };
 }
 
-/** The most calls that one proposal of Venus may have. */
-export const readVenusLimit = async (plan: Plan, governor: string): Promise<number> =>
-  Number((await answerOf(plan, VENUS.at(governor).proposalMaxOperations())) ?? Infinity);
-
-export async function findVenusSubmission(
+/** The first steps, as many as the governor takes in one proposal. */
+export async function limitSteps(
   plan: Plan,
   governor: string,
+  steps: readonly Step[],
+): Promise<readonly Step[]> {
+  const kind = await readKind(governor, askWith(plan));
+
+  return steps.slice(0, Number((await kind.readMostCalls(governor, askWith(plan))) ?? Infinity));
+}
+
+/** The calldata with which the governor has this executor make the calls. Without a governor it is OpenZeppelin's. */
+export async function readForms(
+  plan: Plan,
+  { governor, executor }: { readonly governor: string | undefined; readonly executor: string },
   calls: readonly Call[],
   description: string,
-): Promise<Submission> {
-  const [targets, values, calldatas] = argumentsOf(calls);
-  const signatures = calls.map(() => "");
-  const propose = VENUS.at(governor).propose(
-    targets,
-    values,
-    signatures,
-    calldatas,
-    description,
-    NORMAL_TYPE,
-  ).data;
+): Promise<Forms> {
+  const kind = governor === undefined ? USUAL_KIND : await readKind(governor, askWith(plan));
+  const timelocks = governor === undefined ? [] : await kind.readTimelocks(governor, askWith(plan));
 
-  const count = (await answerOf(plan, dialectAbi.at(governor).proposalCount())) ?? 0n;
+  const draft = { ...toLists(calls), description, type: findType(lowerHex(executor), timelocks) };
+  return (await submitAs(plan, governor ?? executor, kind, draft)).forms;
+}
+
+/** Where the later steps take a number, it is that of the newest proposal with these calls that is under way. */
+async function submitAs(
+  plan: Plan,
+  governor: string,
+  kind: GovernorKind,
+  draft: ProposalDraft,
+): Promise<Required<Submission>> {
+  const { targets, values, calldatas, description } = draft;
+  const propose = kind.propose(governor, draft).data;
+  const toForms = (id: bigint): Forms => ({
+    propose,
+    ...encodeSteps(kind, governor, { ...draft, id, descriptionHash: hashOfText(description) }),
+  });
+  if (kind.numbering === undefined) return { description, progress: undefined, forms: toForms(0n) };
+
+  const wanted = String([targets, values, targets.map(() => ""), calldatas]).toLowerCase();
+  const count = (await answerOf(plan, kind.numbering.count(governor))) ?? 0n;
+
   for (let id = count; id > 0n && id > count - SEARCHED_PROPOSALS; id--) {
     const progress = UNDER_WAY.get(await answerOf(plan, governorAbi.at(governor).state(id)));
-    const its = progress === undefined ? null : await answerOf(plan, VENUS.at(governor).getActions(id));
-    const listed = its && [...its];
-    if (String(listed).toLowerCase() !== String([targets, values, signatures, calldatas]).toLowerCase())
-      continue;
+    const its = progress === undefined ? null : await answerOf(plan, kind.numbering.calls(governor, id));
+    const listed = its && String([its.targets, its.values, its.signatures, its.calldatas]).toLowerCase();
 
-    const steps = bravoAbi.at(governor);
-    return {
-      description,
-      progress,
-      forms: { propose, queue: steps.queue(id).data, execute: steps.execute(id).data },
-    };
+    if (listed === wanted) return { description, progress, forms: toForms(id) };
   }
   return { description, progress: undefined, forms: { propose, queue: null, execute: null } };
 }

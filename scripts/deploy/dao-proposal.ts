@@ -1,9 +1,9 @@
 // The proposal for a DAO that keeps its own governor. It has its own folder, so that no other party's calls replace it.
 import { join } from "node:path";
 import { Interface } from "ethers";
-import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import { SEATS } from "../../committee/proposals/chain/governors/table.ts";
 import type { Cancelling } from "./core.ts";
-import { findSubmission, findVenusSubmission, readVenusLimit } from "./dao-proposal-forms.ts";
+import { findSubmission, limitSteps } from "./dao-proposal-forms.ts";
 import type { LivePlan } from "./live.ts";
 import { listSections } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -42,18 +42,21 @@ export async function askDao(
   canceller: Cancelling,
   open: readonly Step[],
 ): Promise<void> {
-  const { governor, timelock: executor, isVenus = false } = canceller;
-  const steps = proposedSteps(open).slice(0, isVenus ? await readVenusLimit(plan, governor) : Infinity);
+  const { governor, timelock: executor } = canceller;
+  const steps = await limitSteps(plan, governor, proposedSteps(open));
   const describe = (attempt: number): string => describeProposal(canceller, steps, attempt);
-  const { description, progress, forms } = await (isVenus
-    ? findVenusSubmission(plan, governor, steps, describe(1))
-    : findSubmission({ plan, chain, fromBlock }, governor, steps, describe));
+  const { description, progress, forms } = await findSubmission(
+    { plan, chain, fromBlock },
+    governor,
+    steps,
+    describe,
+  );
 
   const place = join(folder, "dao-proposal");
   const others = {
     ...contracts,
     DaoTimelock: plan.at("TimelockController", executor),
-    DaoGovernor: plan.connect(governor, new Interface(guardianSeatAbi.fragments)),
+    DaoGovernor: plan.connect(governor, new Interface(SEATS.flatMap(({ abi }) => abi.fragments))),
   };
   const about = { steps, executor, chain, plan, others, now: Date.now(), governor, description, forms };
   const tried = await writeProposal(place, about);
@@ -63,7 +66,7 @@ export async function askDao(
   say(`${tried} ${place}/ has the proposal: proposal.md for the voters, and its calldata in calls.json.`);
   say(
     progress === undefined
-      ? `Send governor.propose of calls.json to the governor ${governor}. ${isVenus ? "Then run this again, which writes the proposal's id into the other two calls. " : ""}After the vote send governor.queue, and after the timelock's delay governor.execute.`
+      ? `Send governor.propose of calls.json to the governor ${governor}. ${forms?.queue === null ? "Then run this again, which writes the proposal's id into the other two calls. " : ""}After the vote send governor.queue, and after the timelock's delay governor.execute.`
       : `The governor ${governor} has this proposal already. It ${progress}.`,
   );
   say(

@@ -11,7 +11,7 @@ const WITHOUT_GATE =
 export const refusal = (governor: string, cause: string, wayOut = WITHOUT_GATE): ParametersError =>
   new ParametersError(`canceller.governor (${governor}) ${cause}. ${wayOut}`);
 
-export const unanswered = (governor: string, { name }: View): ParametersError =>
+export const unanswered = (governor: string, { name }: Pick<View, "name">): ParametersError =>
   refusal(governor, `does not answer ${name}(), so the canceller cannot read its votes`);
 
 export async function requireAnswer<Answer>(

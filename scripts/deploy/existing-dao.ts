@@ -1,13 +1,14 @@
 // Reads a governor that Breakwater did not deploy, and refuses one on which a canceller would not work.
-import { getAddress } from "ethers";
+import { ZeroAddress, getAddress } from "ethers";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
-import type { View } from "../../committee/lib/calls.ts";
 import { bravoAbi, dialectAbi } from "../../committee/proposals/chain/dialects.ts";
-import { VENUS_TYPES, readExecutor } from "./dao-executor.ts";
+import type { GovernorKind, VotingTerms } from "../../committee/proposals/chain/governors/governor.ts";
+import { readKind } from "../../committee/proposals/chain/governors/table.ts";
+import { readExecutor } from "./dao-executor.ts";
 import type { DaoExecutor } from "./dao-executor.ts";
 import { refusal, requireAnswer, unanswered } from "./dao-refusal.ts";
-import { answerOf, orNull } from "./listings.ts";
+import { answerOf, askWith, orNull } from "./listings.ts";
 import type { Plan } from "./plan.ts";
 
 export { CANCELLER_ROLE, PROPOSER_ROLE } from "../../committee/proposals/chain/find-cancellers.ts";
@@ -18,11 +19,8 @@ const BLOCK_NUMBER = "0x4360005260206000f3";
 const PAST = 60n;
 
 const VOTES = new Abi([
-  "function proposalSnapshot(uint256 proposalId) view returns (uint256)",
   "function superQuorum(uint256 timepoint) view returns (uint256)",
-  "function getActions(uint256 id) view returns (address[] targets, uint256[] values, string[] signatures, bytes[] calldatas)",
   "function hooks() view returns (address)",
-  "function proposalConfigs(uint256 proposalType) view returns (uint256 votingDelay, uint256 votingPeriod, uint256 threshold)",
   "function getPastTotalSupply(uint256 timepoint) view returns (uint256)",
 ]);
 
@@ -35,6 +33,7 @@ const COUNTS_ABSTENTIONS: ReadonlyMap<string, boolean> = new Map([
 
 export interface ExistingDao extends DaoExecutor {
   readonly governor: string;
+  readonly governorKind: GovernorKind;
   readonly name: string;
   readonly countsAbstentions: boolean;
   /** What the governor's clock counts. The times below are in this unit. */
@@ -43,25 +42,37 @@ export interface ExistingDao extends DaoExecutor {
   /** Where types of proposal differ, these two are the shortest. */
   readonly votingDelay: bigint;
   readonly votingPeriod: bigint;
+  readonly hasProposalTypes: boolean;
 }
 
-type Periods = Pick<ExistingDao, "votingDelay" | "votingPeriod">;
+type Periods = Pick<ExistingDao, "votingDelay" | "votingPeriod" | "hasProposalTypes">;
 
 /** Rejects with a `ParametersError` that names the cause and the way out. */
 export async function readExistingDao(reader: Plan, governor: string): Promise<ExistingDao> {
   await refuseOtherKinds(reader, governor);
-  const executor = await readExecutor(reader, governor);
-  const isVenus = executor.kind === "venus";
 
-  const countsAbstentions = !isVenus && (await readCountsAbstentions(reader, governor));
+  const kind = await readKind(governor, askWith(reader));
+  if (kind.listGateViews === undefined)
+    throw refusal(
+      governor,
+      `is ${kind.name}, whose timelock has no role for a canceller, and it lacks the guardian's seat that Venus's has`,
+    );
+
+  const executor = await readExecutor(reader, governor, kind);
+  const countsAbstentions = await readCountsAbstentions(reader, governor, kind);
   const clock = await readClock(reader, governor);
-  const periods = await (isVenus
-    ? readVenusVoting(reader, governor)
-    : readVoting(reader, governor, clock.now));
+
+  const past = clock.now > PAST ? clock.now - PAST : 0n;
+  for (const view of await kind.listGateViews(governor, past, askWith(reader)))
+    await requireAnswer(reader, governor, view);
+  await requireQuorum(reader, governor, kind, { past, now: clock.now });
+
+  const periods = findShortest(await readTerms(reader, governor, kind));
 
   const name = (await answerOf(reader, governorAbi.at(governor).name()))?.trim() ?? "";
   return {
     governor,
+    governorKind: kind,
     name: name === "" ? governor : name,
     countsAbstentions,
     ...executor,
@@ -82,15 +93,9 @@ export async function readTimeUntilVotesEnd(
   start: bigint,
 ): Promise<TimeSpan> {
   const { unit, now } = await readClock(reader, governor);
-  const configs = await Promise.all(
-    VENUS_TYPES.map((type) => answerOf(reader, VOTES.at(governor).proposalConfigs(type))),
-  );
-  const ofVenus = configs.flatMap((config) => config?.votingPeriod ?? []);
+  const terms = await readTerms(reader, governor, await readKind(governor, askWith(reader)));
 
-  const longest =
-    ofVenus.length > 0
-      ? ofVenus.reduce((a, b) => (a > b ? a : b))
-      : await requireAnswer(reader, governor, governorAbi.at(governor).votingPeriod());
+  const longest = terms.map(({ votingPeriod }) => votingPeriod).reduce((a, b) => (a > b ? a : b));
   return { count: start + longest - now, unit };
 }
 
@@ -109,8 +114,10 @@ async function refuseOtherKinds(reader: Plan, governor: string): Promise<void> {
 }
 
 /** Stricter than the nodes' `readCounting`, which skips a word that it does not know: a canceller must count exactly. */
-async function readCountsAbstentions(reader: Plan, governor: string): Promise<boolean> {
-  const mode = await requireAnswer(reader, governor, dialectAbi.at(governor).COUNTING_MODE());
+async function readCountsAbstentions(reader: Plan, governor: string, kind: GovernorKind): Promise<boolean> {
+  const mode = await kind.readCountingMode(governor, askWith(reader));
+  if (mode === null) throw unanswered(governor, { name: "COUNTING_MODE" });
+
   const keys = new URLSearchParams(mode);
   if (keys.get("params")?.split(",").includes("modules") === true)
     throw refusal(governor, "counts votes in voting modules, which the canceller cannot read");
@@ -145,42 +152,45 @@ async function readClock(reader: Plan, governor: string): Promise<Pick<ExistingD
   );
 }
 
-/** Asks for everything that the canceller will ask the governor and its token. */
-async function readVoting(reader: Plan, governor: string, now: bigint): Promise<Periods> {
-  const ask = <Answer>(view: View<Answer>): Promise<Answer> => requireAnswer(reader, governor, view);
-  const its = governorAbi.at(governor);
-  const past = now > PAST ? now - PAST : 0n;
-
-  // With Bravo's counting the tally is in proposals(), which reverts for an unknown id. Its sibling getActions() does not.
-  if ((await answerOf(reader, VOTES.at(governor).getActions(0))) === null) await ask(its.proposalVotes(0));
-  await ask(VOTES.at(governor).proposalSnapshot(0));
-  await ask(its.proposalDeadline(0));
-  await ask(its.proposalEta(0));
+/** Refuses a quorum that the canceller could not raise. */
+async function requireQuorum(
+  reader: Plan,
+  governor: string,
+  kind: GovernorKind,
+  { past, now }: Readonly<Record<"past" | "now", bigint>>,
+): Promise<void> {
   if ((await answerOf(reader, VOTES.at(governor).superQuorum(past))) !== null)
     throw refusal(governor, "has a super quorum, which can end a vote before the raised quorum is reached");
 
   // The newest quorum decides. An endpoint that is a block behind may refuse to tell it.
-  const quorum = await ask(its.quorum(past));
-  refuseZeroQuorum(governor, (await answerOf(reader, its.quorum(now - 1n))) ?? quorum);
-  await requireSupply(reader, governor, getAddress(await ask(its.token())), past);
+  const readQuorum = (start: bigint): Promise<bigint | null> =>
+    kind.readQuorum(governor, { id: 0n, start }, askWith(reader));
+  refuseZeroQuorum(governor, (await readQuorum(now - 1n)) ?? (await readQuorum(past)));
 
-  return { votingDelay: await ask(its.votingDelay()), votingPeriod: await ask(its.votingPeriod()) };
+  const voting = await kind.readToken(governor, askWith(reader));
+  await requireSupply(reader, governor, getAddress(voting?.token ?? ZeroAddress), past);
 }
 
-async function readVenusVoting(reader: Plan, governor: string): Promise<Periods> {
-  const ask = <Answer>(view: View<Answer>): Promise<Answer> => requireAnswer(reader, governor, view);
+async function readTerms(
+  reader: Plan,
+  governor: string,
+  kind: GovernorKind,
+): Promise<readonly VotingTerms[]> {
+  const terms = await kind.readTerms(governor, askWith(reader));
+  if (terms.length === 0) throw unanswered(governor, { name: "votingPeriod" });
 
-  await ask(bravoAbi.at(governor).proposals(0));
-  refuseZeroQuorum(governor, await ask(bravoAbi.at(governor).quorumVotes()));
+  return terms;
+}
 
-  const vault = await ask(dialectAbi.at(governor).xvsVault());
-  await requireSupply(reader, governor, getAddress(await ask(dialectAbi.at(vault).xvsAddress())), 0n);
+function findShortest(terms: readonly VotingTerms[]): Periods {
+  const findLeast = (key: "votingDelay" | "votingPeriod"): bigint =>
+    terms.map((one) => one[key]).reduce((a, b) => (a < b ? a : b));
 
-  const configs = await Promise.all(VENUS_TYPES.map((type) => ask(VOTES.at(governor).proposalConfigs(type))));
-  const findLeast = (key: keyof Periods): bigint =>
-    configs.map((config) => config[key]).reduce((a, b) => (a < b ? a : b));
-
-  return { votingDelay: findLeast("votingDelay"), votingPeriod: findLeast("votingPeriod") };
+  return {
+    votingDelay: findLeast("votingDelay"),
+    votingPeriod: findLeast("votingPeriod"),
+    hasProposalTypes: terms.length > 1,
+  };
 }
 
 function refuseZeroQuorum(governor: string, quorum: bigint | null): void {

@@ -1,6 +1,5 @@
 // The `GuardianSeat` of a governor, and who besides the DAO has rights in it.
 import { ZeroHash, dataSlice, getAddress } from "ethers";
-import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
 import type { Chain } from "./chain.ts";
 import { eventsOf, roleDifferences } from "./check-roles.ts";
 import { CANCELLER_ROLE } from "./existing-dao.ts";
@@ -10,15 +9,13 @@ import { isCancellerOf, readOwnName } from "./own-code.ts";
 import type { Plan } from "./plan.ts";
 
 /** The `GuardianSeat` that holds the governor's seat now. */
-export async function findSeat(reader: Plan, { governor, kind }: ExistingDao): Promise<string | null> {
-  if (kind === "timelock") return null;
+export async function findSeat(
+  reader: Plan,
+  { governor, kind, governorKind: { seat } }: ExistingDao,
+): Promise<string | null> {
+  if (kind === "timelock" || seat === undefined) return null;
 
-  const its = guardianSeatAbi.at(governor);
-  const guardian =
-    kind === "venus"
-      ? await answerOf(reader, its.guardian())
-      : (await answerOf(reader, its.proposalGuardian()))?.account;
-
+  const guardian = (await answerOf(reader, seat.holder(governor)))?.account;
   if (guardian == null || (await readOwnName(reader, guardian)) !== "GuardianSeat") return null;
 
   return (await reader.at("GuardianSeat", guardian).governor()) === governor ? getAddress(guardian) : null;

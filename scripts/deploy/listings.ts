@@ -4,6 +4,7 @@ import type { View } from "../../committee/lib/calls.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { tokenAbi } from "../../committee/lib/token.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import type { Ask } from "../../committee/proposals/chain/governors/governor.ts";
 import { DeployError } from "./chain.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { ParametersError } from "./parameters.ts";
@@ -33,6 +34,11 @@ export const orNull = <Answer>(answer: Promise<Answer>): Promise<Answer | null> 
 
 export const answerOf = async <Answer>({ provider }: Plan, view: View<Answer>): Promise<Answer | null> =>
   view.decode(await orNull(provider.call({ to: view.target, data: view.data })));
+
+export const askWith =
+  (reader: Plan): Ask =>
+  (view) =>
+    answerOf(reader, view);
 
 /** With its checksum, as a plan has addresses. */
 export async function addressFrom(reader: Plan, view: View<Hex>): Promise<string | null> {

@@ -1,14 +1,16 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Interface, id as hashOfText, isError } from "ethers";
+import { Interface, isError } from "ethers";
 import type { ParamType } from "ethers";
-import { governorAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import type { TimelockController } from "../../types/ethers-contracts/index.ts";
 import { GAS, NoSimulation, openRun } from "../../committee/proposals/simulation/run.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { Chain } from "./chain.ts";
+import { findGovernorOf } from "./dao-executor.ts";
+import { readForms } from "./dao-proposal-forms.ts";
+import type { Forms } from "./dao-proposal-forms.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import type { Protocol } from "./protocol.ts";
@@ -141,31 +143,25 @@ interface ProposalInput {
   readonly governor?: string;
   /** Markdown whose first line is the title. */
   readonly description?: string | undefined;
-  /** The governor's calldata, where it is not OpenZeppelin's. */
-  readonly forms?: Readonly<Record<"propose" | "queue" | "execute", string | null>> | undefined;
+  /** The governor's calldata, where the caller has found it already. */
+  readonly forms?: Forms | undefined;
 }
 
 /** Writes the proposal for people, governors, timelocks and Safes; resolves with what came of trying it. */
 export const writeProposal = async (folder: string, input: ProposalInput): Promise<string> => {
   const { steps, executor, chain, plan, others, now, description = DESCRIPTION } = input;
-  const [targets, values, payloads] = argumentsOf(steps);
   const timelock = plan.at("TimelockController", executor);
   const delay = await delayOf(timelock);
   const { data: scheduleBatch } = callOf(timelock, "scheduleBatch", [...argumentsOf(steps), delay ?? 0n]);
   const { data: executeBatch } = callOf(timelock, "executeBatch", argumentsOf(steps));
-  const governor = governorAbi.at(executor);
+  const governor = input.governor ?? (await findGovernorOf(plan, executor));
+  const forms = input.forms ?? (await readForms(plan, { governor, executor }, steps, description));
   const calls = {
     chainId: chain.chainId,
     executor,
     description,
     calls: steps.map(({ to, data, title, reason }) => ({ to, value: "0", data, title, reason })),
-    governor: {
-      address: input.governor,
-      propose: governor.propose(targets, values, payloads, description).data,
-      queue: governor.queue(targets, values, payloads, hashOfText(description)).data,
-      execute: governor.execute(targets, values, payloads, hashOfText(description)).data,
-      ...input.forms,
-    },
+    governor: { address: governor, ...forms },
     aave: {
       createPayload: PAYLOADS_CONTROLLER.at(executor).createPayload(
         steps.map(({ to, data }) => [to, false, 1, 0, "", data] as const),

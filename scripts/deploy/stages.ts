@@ -6,7 +6,8 @@ import type { OwnBreakwater } from "./breakwater-plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "./local-chain.ts";
 import type { LivePlan } from "./live.ts";
-import { findSubmission } from "./dao-proposal-forms.ts";
+import { findGovernorOf } from "./dao-executor.ts";
+import { findSubmission, limitSteps } from "./dao-proposal-forms.ts";
 import { describeModelProposal, numberTitle } from "./model-proposals.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Step } from "./plan.ts";
@@ -190,7 +191,9 @@ export const askOthers = async (
     return;
   }
   const { contracts: others, name } = input.protocol;
-  const steps = proposedSteps(left);
+  const itsGovernor = await findGovernorOf(plan, executor);
+  const possible = proposedSteps(left);
+  const steps = itsGovernor === undefined ? possible : await limitSteps(plan, itsGovernor, possible);
   const about = { steps, executor, chain, plan, others, now: Date.now(), ...(isVote && { governor }) };
   const description = describeModelProposal(steps) ?? DESCRIPTION;
   const submitted = isVote
@@ -211,6 +214,12 @@ export const askOthers = async (
   if (isVote && submitted?.progress !== undefined) {
     say(
       `The governor ${governor} has this proposal already. It ${submitted.progress}. Run this again once it is executed.`,
+    );
+    return;
+  }
+  if (itsGovernor !== undefined) {
+    say(
+      `Send governor.propose of calls.json to the governor ${itsGovernor}. If governor.queue is null, running this again then fills it in. Run this again once the proposal is executed${steps.length < left.length ? `: ${left.length - steps.length} more transactions follow it` : ""}.`,
     );
     return;
   }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address } from "../../committee/lib/schema.ts";
@@ -9,10 +10,12 @@ import { TARGET_KEYS, chainId } from "./draft-keys.ts";
 import { ARGUMENT_KEYS, hasGovernorArguments, listArgumentCalls } from "./governor-arguments.ts";
 import type { Draft } from "./reviewer.ts";
 import { chooseTransactions } from "./safe-page.ts";
-import { findStrayCalls } from "./stray-calls.ts";
+import { describeNumberedSteps, findStrayCalls } from "./stray-calls.ts";
 
 export interface DraftFile extends Draft {
   readonly chainId: number | undefined;
+  /** The type of proposal, where the file names one. */
+  readonly type?: bigint;
 }
 
 /** The list of calls in our calls.json, in a file of Safe's Transaction Builder, in Tally's export, and on a page of Safe's service. */
@@ -26,6 +29,8 @@ const headerSchema = z.object({
   meta: z
     .object({
       name: z.string().nullish(),
+      /** Venus's. */
+      title: z.string().nullish().catch(null),
       description: z.string().nullish(),
       createdFromSafeAddress: address.nullish().catch(null),
     })
@@ -37,7 +42,7 @@ const headerSchema = z.object({
 type Header = z.output<typeof headerSchema>;
 
 /** Where a file keeps its calls. */
-interface Layout {
+interface Layout extends Pick<DraftFile, "type"> {
   readonly entries: readonly Entry[];
   /** Absent where the file is nothing but one call or a list of calls. */
   readonly list?: Path;
@@ -51,7 +56,7 @@ interface Layout {
 export function readDraftFile(file: string): DraftFile {
   const source = readJsonFile(file);
   const faults = new Faults();
-  const { entries, list, rest, header, warnings: ofLayout = [] } = findCalls(source.json, [], faults);
+  const { entries, list, rest, header, type, warnings: ofLayout = [] } = findCalls(source.json, [], faults);
 
   const warnings = new Set(ofLayout);
   const calls = entries.flatMap((entry, i) => {
@@ -83,7 +88,8 @@ export function readDraftFile(file: string): DraftFile {
 
   return {
     actions: [...actions, ...calls.flatMap(({ refunds }) => refunds)],
-    warnings: [...warnings, ...describeRefunds(calls)],
+    warnings: [...warnings, ...describeRefunds(calls), ...describeNumberedSteps(source.json)],
+    ...(type !== undefined && { type }),
     chainId: chain,
     executor: safe ?? header?.executor ?? header?.meta?.createdFromSafeAddress ?? undefined,
     description: header === undefined ? null : descriptionOf(header),
@@ -124,11 +130,16 @@ function readList(file: Readonly<Record<string, unknown>>, key: string, path: Pa
 }
 
 function readArguments(file: Readonly<Record<string, unknown>>, faults: Faults): Layout {
+  const { description, type } = file;
+  // Venus's tooling writes an empty object in the place of the text.
+  const header = isDeepStrictEqual(description, {}) ? { ...file, description: null } : file;
+
   return {
+    ...(Number.isSafeInteger(type) && { type: BigInt(type as number) }),
     entries: listArgumentCalls(file, faults),
     list: ["targets"],
     rest: Object.fromEntries(Object.entries(file).filter(([key]) => !ARGUMENT_KEYS.includes(key))),
-    header: faults.parse(headerSchema, file, []),
+    header: faults.parse(headerSchema, header, []),
   };
 }
 
@@ -154,7 +165,7 @@ function findOnly<T extends number | string>(
 const descriptionOf = ({ description, metadata, meta }: Header): string | null =>
   description ??
   metadata?.description ??
-  (meta?.description ? `${meta.name ?? ""}\n${meta.description}` : null);
+  (meta?.description ? `${meta.name ?? meta.title ?? ""}\n${meta.description}` : null);
 
 /** The refunds follow the file's own calls, so that those keep their numbers. */
 function describeRefunds(calls: readonly DraftCall[]): string[] {

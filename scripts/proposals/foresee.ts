@@ -3,8 +3,8 @@ import type { CreatedProposal } from "../../committee/proposals/chain/governor-l
 import type { ProposalJson } from "../../committee/proposals/snapshot.ts";
 import { readPower } from "../../committee/proposals/chain/snapshot.ts";
 import { pastOf, proposerOf } from "../../committee/proposals/chain/votes.ts";
-import { governorAbi } from "../../committee/lib/abi.ts";
-import { readOptionalViews } from "../../committee/chain/views.ts";
+import { findType } from "../../committee/proposals/chain/governors/governor.ts";
+import { askAt } from "../../committee/proposals/chain/governors/table.ts";
 
 type Place = Pick<CreatedProposal, "id" | "proposer" | "at">;
 
@@ -37,10 +37,10 @@ export async function foreseeVote(
       notKnownYet: [],
     };
 
-  const governor = governorAbi.at(config.governor);
-  const [delay, period] = await readOptionalViews([governor.votingDelay(), governor.votingPeriod()], at);
-  const timing = delay === null || period === null ? null : await foreseeTiming(delay, period, dao);
-  const power = await foreseePower(place, delay ?? 0n, dao);
+  const byType = await dao.kind.readTerms(config.governor, askAt(at));
+  const terms = byType[Number(findType(dao.timelock, dao.timelocks))];
+  const timing = terms === undefined ? null : await foreseeTiming(terms.votingDelay, terms.votingPeriod, dao);
+  const power = await foreseePower(place, terms?.votingDelay ?? 0n, dao);
 
   return {
     known: {

@@ -1,6 +1,8 @@
 // A file that holds the arguments of a Governor's `propose`, as lists side by side.
+import { AbiCoder } from "ethers";
 import { z } from "zod";
 import { address } from "../../committee/lib/schema.ts";
+import { fragmentOf } from "../../committee/proposals/decode/calls.ts";
 import type { Entry } from "./draft-call.ts";
 import type { Faults } from "./draft-faults.ts";
 import { callSchema } from "./draft-keys.ts";
@@ -12,8 +14,13 @@ const listsSchema = z.object({
   values: listOf(callSchema.shape.value),
   /** Governor Bravo's. */
   signatures: listOf(callSchema.shape.signature).optional(),
-  calldatas: listOf(callSchema.shape.calldata),
+  calldatas: listOf(callSchema.shape.calldata).optional(),
+  /** Venus's tooling writes one of these two in the place of `calldatas`. */
+  calldata: listOf(callSchema.shape.calldata).optional(),
+  params: listOf(z.array(z.unknown(), "must be a list of arguments")).optional(),
 });
+
+const DATA_LISTS = ["calldatas", "calldata", "params"] as const;
 
 export const ARGUMENT_KEYS: readonly string[] = Object.keys(listsSchema.shape);
 
@@ -24,7 +31,12 @@ export function listArgumentCalls(file: object, faults: Faults): readonly Entry[
   const lists = faults.parse(listsSchema, file, []);
   if (lists === undefined) return [];
 
-  const { targets, values, signatures, calldatas } = lists;
+  const [dataKey, ...further] = DATA_LISTS.filter((key) => lists[key] !== undefined);
+  if (dataKey === undefined) faults.add(["calldatas"], "must be a list with one entry for each call");
+  for (const key of further) faults.add([key], `stands beside "${dataKey}": keep the right one`);
+  if (dataKey === undefined || further.length > 0) return [];
+
+  const { targets, values, signatures, params } = lists;
   const uneven = Object.entries(lists).filter(
     ([, list]) => list !== undefined && list.length !== targets.length,
   );
@@ -32,8 +44,23 @@ export function listArgumentCalls(file: object, faults: Faults): readonly Entry[
     faults.add([key], `must have as many entries as "targets", which has ${targets.length}`);
   if (uneven.length > 0) return [];
 
-  return targets.map((target, i) => ({
-    json: { target, value: String(values[i]), calldata: calldatas[i] ?? "0x", signature: signatures?.[i] },
-    path: ["calldatas", i],
-  }));
+  return targets.flatMap((target, i) => {
+    const path = [dataKey, i];
+    const signature = signatures?.[i];
+    const calldata =
+      dataKey === "params" ? encodeParams(signature ?? "", params?.[i] ?? []) : (lists[dataKey]?.[i] ?? "0x");
+    if (calldata !== null) return { json: { target, value: String(values[i]), calldata, signature }, path };
+
+    faults.add(path, 'does not fit its entry in "signatures": correct one of the two');
+    return [];
+  });
+}
+
+/** The arguments without a selector; null where they are not those of the function. */
+function encodeParams(signature: string, params: readonly unknown[]): string | null {
+  try {
+    return AbiCoder.defaultAbiCoder().encode(fragmentOf(signature)?.inputs ?? [], params);
+  } catch {
+    return null;
+  }
 }

@@ -2,13 +2,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { computeAddress } from "ethers";
 import type { SigningKey } from "ethers";
-import { bravoAbi } from "../../committee/proposals/chain/dialects.ts";
+import { askAt, recogniseGovernor } from "../../committee/proposals/chain/governors/table.ts";
+import { listObstacles } from "../../committee/proposals/chain/obstacles.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
 import { reasonOf } from "../../committee/proposals/score.ts";
-import { governorAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { readOptionalView } from "../../committee/chain/views.ts";
 import { RISK_CLASSES } from "../../committee/page/types.ts";
 import { openChain } from "../command-line/chain.ts";
 import { claimFile } from "../command-line/claim.ts";
@@ -82,19 +81,24 @@ interface Call {
 const callsOf = ({ actions }: Draft): Call[] =>
   actions.map(({ target, calldata }) => ({ to: target, data: calldata ?? "0x" }));
 
-/** The call that proposes the draft to a governor of either kind. */
+/** The call that proposes the draft to the governor. */
 async function proposalFor(draft: Draft, { config: { governor }, at }: Dao): Promise<Call> {
+  const kind = await recogniseGovernor(governor, askAt(at));
+  if (kind === null)
+    throw new ReviewError(`Breakwater does not know how ${governor} takes a proposal: check --governor.`);
+
+  const obstacles = await listObstacles(draft.actions, governor, askAt(at));
+  if (obstacles.length > 0)
+    throw new ReviewError(`${obstacles.join(" ")} Split the file. Nothing was written or sent.`);
+
   const calls = callsOf(draft);
-  const [targets, values, datas] = [
-    calls.map(({ to }) => to),
-    calls.map(() => 0),
-    calls.map(({ data }) => data),
-  ];
-  const isBravo = (await readOptionalView(bravoAbi.at(governor).quorumVotes(), at)) !== null;
-  const [signatures, description] = [calls.map(() => ""), draft.description ?? ""];
-  const { data } = isBravo
-    ? bravoAbi.at(governor).propose(targets, values, signatures, datas, description)
-    : governorAbi.at(governor).propose(targets, values, datas, description);
+  const { data } = kind.propose(governor, {
+    targets: calls.map(({ to }) => to),
+    values: calls.map(() => 0n),
+    calldatas: calls.map((call) => call.data),
+    description: draft.description ?? "",
+    type: 0n,
+  });
   return { to: governor, data };
 }
 

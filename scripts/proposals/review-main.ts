@@ -2,6 +2,7 @@ import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/chain/chain-reader.ts";
 import { findClass, isAtLeast } from "../../committee/jobs/governance/news.ts";
 import type { PageState, RiskClass } from "../../committee/page/types.ts";
+import { daoFor } from "../../committee/proposals/chain/dao.ts";
 import { openChain } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
@@ -89,7 +90,7 @@ async function reviewerOf(
     );
   const reviewer = await openReviewer(chain, lowerHex(acting), options);
   return async () => {
-    const dao = await reviewer.read();
+    const dao = await daoFor(draft ?? {}, await reviewer.read());
     const place = { chainId, block: dao.block };
     const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
     if (draft) return { ...place, proposals: [await reviewer.reviewDraft(draft, { ...dao, timelock })] };

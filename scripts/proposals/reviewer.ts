@@ -6,6 +6,12 @@ import type { Dao } from "../../committee/proposals/chain/dao.ts";
 import { foreseeExecution } from "../../committee/proposals/chain/execution.ts";
 import { historyOf } from "../../committee/proposals/chain/governor-log.ts";
 import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
+import { askAt } from "../../committee/proposals/chain/governors/table.ts";
+import {
+  guessCarriedObstacles,
+  listCarriedObstacles,
+  listObstacles,
+} from "../../committee/proposals/chain/obstacles.ts";
 import { readPayload, withinLimits } from "../../committee/proposals/chain/payload.ts";
 import { draftSnapshot } from "../../committee/proposals/snapshot.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
@@ -54,7 +60,8 @@ const textOf = ({ description }: Draft) => ({
   title: description === null ? "Draft" : titleOf(description),
 });
 
-const warningsOf = ({ warnings = [] }: Draft) => (warnings.length > 0 ? { warnings } : {});
+const warningsOf = ({ warnings = [] }: Draft, obstacles: readonly string[]): Pick<Review, "warnings"> =>
+  warnings.length + obstacles.length > 0 ? { warnings: [...warnings, ...obstacles] } : {};
 
 /** Without a chain nothing is simulated, and no old value is known. */
 export function reviewCalls(draft: Draft): Review {
@@ -69,8 +76,10 @@ export function reviewCalls(draft: Draft): Review {
     observedAt: Math.floor(Date.now() / 1_000),
     ...textOf(draft),
   });
+  const obstacles = actions === null ? [] : guessCarriedObstacles(draft.actions);
+
   return judge(
-    { ...voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), ...warningsOf(draft) },
+    { ...voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), ...warningsOf(draft, obstacles) },
     snapshot,
     null,
   );
@@ -172,9 +181,13 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       ...payload,
       ...(execution && { execution }),
     });
+    const obstacles = [
+      ...(isForGovernor ? await listObstacles(draft.actions, governor, askAt(at)) : []),
+      ...(await listCarriedObstacles(actions ?? [], askAt(at))),
+    ];
     const vote = {
       ...voteOf(snapshot, governor, ZeroHash as Hex),
-      ...warningsOf(draft),
+      ...warningsOf(draft, obstacles),
       conditions: await readConditions(snapshot, at),
     };
     const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { ZeroAddress } from "ethers";
-import { governorAbi } from "../../committee/lib/abi.ts";
+import { ZeroAddress, ZeroHash } from "ethers";
 import { isHex, lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
+import { GOVERNORS } from "../../committee/proposals/chain/governors/table.ts";
 import { calldataOf, decodeActions } from "../../committee/proposals/decode/calls.ts";
 import { carriedBy } from "../../committee/proposals/decode/carried.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
@@ -33,20 +33,51 @@ const toSent = (action: ProposalAction) => [
   action.delegatecall,
 ];
 
-/** Whether calldata queues or executes exactly these calls on an OpenZeppelin Governor. */
-function advancesOnly(calldata: Hex, actions: readonly ProposalAction[]): boolean {
-  const governor = governorAbi.at(ZeroAddress);
-  // The description's hash is the fourth word.
-  const descriptionHash = `0x${calldata.slice(10 + 3 * 64, 10 + 4 * 64).padEnd(64, "0")}`;
-  const calls = [
-    actions.map(({ target }) => target),
-    actions.map(({ value }) => value),
-    actions.map(calldataOf),
-    descriptionHash,
-  ] as const;
+const STEPS = ["queue", "execute"] as const;
 
-  return calldata === governor.queue(...calls).data || calldata === governor.execute(...calls).data;
+const wordAt = (calldata: string, place: number): string =>
+  `0x${calldata.slice(10 + 64 * place, 74 + 64 * place).padEnd(64, "0")}`;
+
+/** Whether calldata queues or executes exactly these calls, on a governor that has them repeated for it. */
+function advancesOnly(calldata: Hex, actions: readonly ProposalAction[]): boolean {
+  const proposal = {
+    id: 0n,
+    targets: actions.map(({ target }) => target),
+    values: actions.map(({ value }) => value),
+    calldatas: actions.map(calldataOf),
+    descriptionHash: wordAt(calldata, 3),
+  };
+
+  return GOVERNORS.some(
+    (kind) =>
+      kind.numbering === undefined &&
+      STEPS.some((step) => kind[step](ZeroAddress, proposal).data === calldata),
+  );
 }
+
+/** `governor.queue` and `governor.execute` of our own calls.json, where they only name a proposal's number. */
+function listNumberedSteps(file: unknown): { readonly path: Path; readonly id: bigint }[] {
+  const forms = isObject(file) && isObject(file["governor"]) ? file["governor"] : {};
+
+  return STEPS.flatMap((step) => {
+    const calldata = forms[step];
+    if (!isCalldata(calldata)) return [];
+
+    const id = BigInt(wordAt(calldata, 0));
+    const proposal = { id, targets: [], values: [], calldatas: [], descriptionHash: ZeroHash };
+    const isNumbered = GOVERNORS.some(
+      (kind) => kind.numbering !== undefined && kind[step](ZeroAddress, proposal).data === calldata,
+    );
+    return isNumbered ? { path: ["governor", step], id } : [];
+  });
+}
+
+/** A number does not show which calls it stands for. */
+export const describeNumberedSteps = (file: unknown): string[] =>
+  [...new Set(listNumberedSteps(file).map(({ id }) => id))].map(
+    (id) =>
+      `The file also queues or executes proposal ${id}, and cannot show that it has these calls: review that proposal by its id.`,
+  );
 
 /** Whether calldata carries exactly these calls, as `governor.propose` does in our own calls.json. */
 function carriesOnly(calldata: Hex, actions: readonly ProposalAction[]): boolean {
@@ -68,8 +99,10 @@ function carriesOnly(calldata: Hex, actions: readonly ProposalAction[]): boolean
  * @param actions those of the list, or null if it could not be read
  */
 export function findStrayCalls(file: unknown, list: Path, actions: readonly ProposalAction[] | null): Path[] {
+  const skipped = [list, ...listNumberedSteps(file).map(({ path }) => path)];
+
   const search = (json: unknown, path: Path): Path[] => {
-    if (isDeepStrictEqual(path, list)) return [];
+    if (skipped.some((one) => isDeepStrictEqual(path, one))) return [];
     if (isCalldata(json)) return actions === null || carriesOnly(lowerHex(json), actions) ? [] : [path];
     if (Array.isArray(json)) return json.flatMap((item, i) => search(item, [...path, i]));
     if (!isObject(json)) return [];

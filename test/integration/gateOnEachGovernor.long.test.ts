@@ -5,17 +5,11 @@ import { THIEF, aFundedDao } from "../committee/jobs/governance/aWatchedDao.ts";
 import { describeKind } from "../fixtures/aDaoWithCanceller.ts";
 import { aGate, aGateFolder } from "../fixtures/aGate.ts";
 import type { Gate, GateFolder } from "../fixtures/aGate.ts";
-import { GREEN } from "../fixtures/anExample.ts";
 import { EVERY_KIND } from "../fixtures/anExistingDao.ts";
-import type { DaoProposal } from "../fixtures/anExistingDao.ts";
 import { LONGEST_WAIT_MS, eventually, holdsWithin } from "../fixtures/committee/aCommittee.ts";
 import { CLASS, RISK_REASON, STATE } from "../fixtures/deployGovernance.ts";
 import type { Action } from "../fixtures/deployGovernance.ts";
 import { findPeriods, hasSeat } from "../fixtures/deployGovernorOfKind.ts";
-
-interface CallsFile {
-  readonly governor: Readonly<Record<"address" | "propose" | "queue" | "execute", string>>;
-}
 
 // test/committee/node/gate.long.test.ts does the same on version 5.
 for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
@@ -31,21 +25,7 @@ for (const kind of EVERY_KIND.filter(({ version }) => version !== "5"))
       const dao = await aFundedDao(connection, kind);
       gate = await aGate(connection, await dao.governor.getAddress());
 
-      const send = (step: "propose" | "queue" | "execute") => {
-        const { governor } = gate.read("deployments/trial/dao-proposal/calls.json") as CallsFile;
-        return dao.proposer.sendTransaction({ to: governor.address, data: governor[step] });
-      };
-      const [created] = (await (await send("propose")).wait())!.logs;
-      const installation = { id: BigInt(created!.data.slice(0, 66)) } as DaoProposal;
-      expect(await gate.deploy("deployer")).to.contain("has this proposal already");
-
-      await dao.untilVote(installation);
-      await dao.vote(installation, dao.whale);
-      await dao.untilDecided(installation);
-      await send("queue");
-      await dao.untilReady(installation);
-      await send("execute");
-      expect(await gate.check()).to.match(GREEN);
+      await dao.enact(gate.readProposal().actions, gate.readProposal().description);
 
       // Venus lets an account have one open proposal only.
       const grant = await dao.proposeGrant();

@@ -13,8 +13,8 @@ import { warnOfOutdatedGate } from "../../lib/gate-words.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { bravoAbi, dialectAbi } from "../../proposals/chain/dialects.ts";
-import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
+import { askAt, recogniseGovernor } from "../../proposals/chain/governors/table.ts";
+import { readOptionalView } from "../../chain/views.ts";
 
 /** Checks what the scoring of proposals rests on: the oracle, its committee, and every governor as the node would read it. */
 export async function diagnoseProposals(
@@ -90,8 +90,7 @@ async function assertListens(
 
 /** Another voting contract may have a token too, and would then pass for a governor that has no proposals. */
 async function assertGovernor(governor: Hex, at: PinnedReader): Promise<void> {
-  const views = [dialectAbi.at(governor).COUNTING_MODE(), bravoAbi.at(governor).quorumVotes()] as const;
-  if ((await readOptionalViews(views, at)).some((answer) => answer !== null)) return;
+  if ((await recogniseGovernor(governor, askAt(at))) !== null) return;
 
   throw new Error(
     `${governor} is neither an OpenZeppelin Governor nor a Governor Bravo, so the node would see none of its proposals: correct "proposals.governors"`,

@@ -8,7 +8,8 @@ import { toJson } from "../../lib/json.ts";
 import type { Review } from "../../page/review.ts";
 import { readRisk } from "../../proposals/chain/canceller.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
-import { dialectAbi, readCount } from "../../proposals/chain/dialects.ts";
+import { dialectAbi } from "../../proposals/chain/dialects.ts";
+import { askAt } from "../../proposals/chain/governors/table.ts";
 import { readEvent } from "../../proposals/chain/governor-events.ts";
 import { readStates } from "../../proposals/chain/under-way.ts";
 import { hasEnded, isSoonExecutable } from "./news.ts";
@@ -78,7 +79,7 @@ async function summarizeVote(vote: Review, dao: Dao): Promise<unknown> {
   const calls = history.proposals.findLast(({ id }) => id === BigInt(vote.id));
 
   const [{ votes }, risk] = await Promise.all([
-    readCount(governor, vote.id, at),
+    dao.kind.readProgress(governor, BigInt(vote.id), askAt(at)),
     calls && readRisk({ governor, cancellers }, calls, at),
   ]);
   return [

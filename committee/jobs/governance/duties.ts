@@ -1,10 +1,5 @@
 // What a member has to send so that a gate holds: cancellations, and the records that protect exempt proposals from them.
-import {
-  cancelsUnqueued,
-  encodeCancel,
-  encodeQueue,
-  findExemptionCall,
-} from "../../proposals/chain/cancel-calls.ts";
+import { cancelsUnqueued, encodeCancel, findExemptionCall } from "../../proposals/chain/cancel-calls.ts";
 import type { GateCall } from "../../proposals/chain/cancel-calls.ts";
 import { readDemands } from "../../proposals/chain/canceller.ts";
 import type { Demand } from "../../proposals/chain/canceller.ts";
@@ -77,7 +72,11 @@ async function findCancellation(
     return { proposalId, action: "cancel", call: data && { to: canceller.address, data } };
 
   return (
-    data && { proposalId, action: "queue", call: { to: governor, data: encodeQueue(governor, proposal) } }
+    data && {
+      proposalId,
+      action: "queue",
+      call: { to: governor, data: dao.kind.queue(governor, proposal).data },
+    }
   );
 }
 

@@ -6,13 +6,14 @@ import type { RawLog } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { quantity } from "../../chain/rpc.ts";
 import type { PinnedRpc, Rpc } from "../../chain/rpc.ts";
-import { readOptionalView, readOptionalViews, readView, readViews } from "../../chain/views.ts";
+import { readOptionalViews, readView, readViews } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Call } from "../../lib/calls.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Past } from "../../pool/past.ts";
 import { readTimepoints } from "../../proposals/chain/clock.ts";
+import { askAt, readKind } from "../../proposals/chain/governors/table.ts";
 
 /** The chain at a look's block, and before it. */
 export interface ChainHistory {
@@ -45,11 +46,7 @@ const timelockAbi = new Abi([
   "function hasRole(bytes32 role, address account) view returns (bool)",
 ]);
 
-const governorAbi = new Abi([
-  "event ProposalQueued(uint256 id, uint256 eta)",
-  "function proposalSnapshot(uint256 id) view returns (uint256)",
-  "function proposals(uint256 id) view returns (uint256, address, uint256, uint256 start)",
-]);
+const governorAbi = new Abi(["event ProposalQueued(uint256 id, uint256 eta)"]);
 
 const EXECUTED = ["CallExecuted", "ExecuteTransaction"].map((name) => topicOf(timelockAbi, name));
 const QUEUED = ["CallScheduled", "QueueTransaction"].map((name) => topicOf(timelockAbi, name));
@@ -140,11 +137,9 @@ async function listVoteStarts(queueing: Log, { rpc, head, at }: ChainHistory): P
     );
     if (admin !== lowerHex(address) && isProposer !== true) return [];
 
-    const governor = governorAbi.at(address);
+    const kind = await readKind(address, askAt(at));
     const proposal = BigInt(topics[1] ?? data.slice(0, 66));
-    const start =
-      (await readOptionalView(governor.proposalSnapshot(proposal), at)) ??
-      (await readView(governor.proposals(proposal), at)).start;
+    const start = await readView(kind.votingTimes(address, proposal).start, at);
     const clock = await readTimepoints(lowerHex(address), head, at as PinnedRpc);
 
     return [Number(await clock.momentOf(start))];

@@ -81,9 +81,6 @@ export async function encodeCancel(
   return fitsTransaction(canceller, calls) ? encodeWithCalls(canceller, calls) : null;
 }
 
-export const encodeQueue = (governor: Hex, calls: ProposalCalls): Hex =>
-  governorAbi.at(governor).queue(...listArguments(calls)).data;
-
 /** The call that protects an exempt proposal from `cancelById`; null where it needs none, or has had it. */
 export async function findExemptionCall(
   { canceller, isExempt, isShort }: Demand,

@@ -1,11 +1,11 @@
 // Reads what the cancellers of a DAO that keeps its own governor ask of a proposal.
 import { id as hashOfText } from "ethers";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { readOptionalView, readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
+import { readOptionalView, readView, readViews, silence } from "../../chain/views.ts";
 import { cancellerAbi, governorAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { bravoAbi } from "./dialects.ts";
 import type { CreatedProposal } from "./governor-log.ts";
+import { askAt, readKind } from "./governors/table.ts";
 
 /** A contract that gates a governor now. */
 export interface Canceller {
@@ -111,10 +111,9 @@ export async function readNormalQuorum(
   snapshot: bigint,
   at: PinnedReader,
 ): Promise<bigint | null> {
-  const views = [governorAbi.at(governor).quorum(snapshot), bravoAbi.at(governor).quorumVotes()] as const;
-  const [own, ofBravo] = await readOptionalViews(views, at);
+  const kind = await readKind(governor, askAt(at));
 
-  return own ?? ofBravo;
+  return kind.readQuorum(governor, { id: 0n, start: snapshot }, askAt(at));
 }
 
 async function readDemand(

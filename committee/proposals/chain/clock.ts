@@ -6,6 +6,7 @@ import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { findSnapshotBlock, pastBlock } from "../../chain/rounds.ts";
 import { readOptionalViews } from "../../chain/views.ts";
 import { dialectAbi } from "./dialects.ts";
+import { askAt, readKind } from "./governors/table.ts";
 
 /** Blocks whose pace is taken for those to come. */
 const PACE_BLOCKS = 1_000n;
@@ -77,8 +78,11 @@ export async function readTimepoints(governor: Hex, block: Block, at: PinnedRpc)
     dialectAbi.at(governor).clock(),
     governorAbi.at(governor).token(),
   ] as const;
-  const [mode, clock, token] = await readOptionalViews(views, at);
-  if (mode?.startsWith("mode=timestamp")) return createTimepoints(block, true, at);
+  const [[mode, clock, token], kind] = await Promise.all([
+    readOptionalViews(views, at),
+    readKind(governor, askAt(at)),
+  ]);
+  if (kind.countsSeconds ?? mode?.startsWith("mode=timestamp")) return createTimepoints(block, true, at);
   const now = clock ?? (await wordAt({ data: BLOCK_NUMBER }, at)) ?? block.number;
   // Some clients run a call as part of the next block.
   if (now === block.number || now === block.number + 1n) return createTimepoints(block, false, at);

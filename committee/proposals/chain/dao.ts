@@ -1,8 +1,6 @@
-import { NOBODY } from "../../chain/logs.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { GovernorConfig } from "../../config.ts";
-import { feedAbi, governorAbi, timelockAbi, votesAbi } from "../../lib/abi.ts";
-import type { View } from "../../lib/calls.ts";
+import { feedAbi, timelockAbi, votesAbi } from "../../lib/abi.ts";
 import { currencySymbolOf } from "../../lib/currency.ts";
 import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -10,7 +8,7 @@ import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
 import type { Canceller } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
-import { bravoAbi, dialectAbi, readCounting, whyUnreadable } from "./dialects.ts";
+import { bravoAbi, toCounting } from "./dialects.ts";
 import {
   findCancellers,
   findRoleSource,
@@ -19,6 +17,8 @@ import {
   mayLackProposal,
 } from "./find-cancellers.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
+import { whyUnreadable } from "./governors/nouns.ts";
+import { askAt, readKind } from "./governors/table.ts";
 import { ETHER } from "../effects/called.ts";
 import type { ProposalJson } from "../snapshot.ts";
 import { sum } from "../tally.ts";
@@ -47,17 +47,9 @@ export type Dao = Awaited<ReturnType<typeof readDao>>;
 export async function readDao(input: DaoInput) {
   const { config, history, block, at } = input;
   const { governor } = config;
-  const ask = [
-    governorAbi.at(governor).timelock(),
-    dialectAbi.at(governor).proposalTimelocks(0),
-    governorAbi.at(governor).token(),
-    bravoAbi.at(governor).comp(),
-    bravoAbi.at(governor).uni(),
-    dialectAbi.at(governor).xvsVault(),
-  ] as const;
-  const [addresses, counting, times, why] = await Promise.all([
-    readAddresses(ask, at),
-    readCounting(governor, at),
+  const ask = askAt(at);
+  const [kind, times, why] = await Promise.all([
+    readKind(governor, ask),
     readTimepoints(governor, block, at),
     whyUnreadable(governor, history, at),
   ]);
@@ -66,24 +58,28 @@ export async function readDao(input: DaoInput) {
       "GOVERNOR_UNREADABLE",
       `Breakwater cannot read the governor ${governor}: ${why}.`,
     );
-  const [single = null, ofFirstType = null, ...sources] = addresses;
-  const timelock = ofFirstType ?? single;
-  const votesAt = sources.find((one) => one !== null) ?? null;
-  const [staked = null] = sources.at(-1)
-    ? await readAddresses([dialectAbi.at(sources.at(-1) as Hex).xvsAddress()], at)
-    : [];
+
+  const [timelocks, voting, countingMode] = await Promise.all([
+    kind.readTimelocks(governor, ask),
+    kind.readToken(governor, ask),
+    kind.readCountingMode(governor, ask),
+  ]);
+  const [timelock = null] = timelocks;
   const treasury = config.treasury.length > 0 ? config.treasury : [timelock ?? governor];
   return {
     ...input,
+    kind,
     freshBlocks: input.freshBlocks * times.blocksEach,
     /** The contract that keeps the votes, and their token. Only at Venus are they two. Null where the governor does not say. */
-    votesAt,
-    token: staked ?? votesAt,
+    votesAt: voting?.votesAt ?? null,
+    token: voting?.token ?? null,
     timelock,
+    /** By the type of proposal. */
+    timelocks,
     ...(await readCancellers(input, timelock)),
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
     minDelay: timelock && (await readDelay(timelock, at)),
-    counting,
+    counting: toCounting(countingMode),
     times,
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
     treasury: await readTreasury({ ...config, treasury }, input.chainId, at),
@@ -135,21 +131,14 @@ async function readCancellers(
   return toCancellerState(cancellers, asked.hasFailed && named === undefined);
 }
 
-/** Null for what does not answer, and for the zero address. */
-const readAddresses = async (views: readonly View<Hex>[], at: PinnedReader): Promise<(Hex | null)[]> =>
-  (await readOptionalViews(views, at)).map((address) => (address === NOBODY ? null : address));
-
 const readDelay = async (timelock: Hex, at: PinnedReader): Promise<bigint | null> =>
   (await readOptionalView(timelockAbi.at(timelock).getMinDelay(), at)) ??
   readOptionalView(bravoAbi.at(timelock).delay(), at);
 
 /** The DAO with the timelock that executes one proposal: Venus has one for each type. */
-export async function daoFor({ type }: CreatedProposal, dao: Dao): Promise<Dao> {
-  if (type === undefined) return dao;
-  const [timelock] = await readAddresses(
-    [dialectAbi.at(dao.config.governor).proposalTimelocks(type)],
-    dao.at,
-  );
+export async function daoFor({ type }: Pick<CreatedProposal, "type">, dao: Dao): Promise<Dao> {
+  const timelock = type === undefined ? null : dao.timelocks[Number(type)];
+
   return timelock == null ? dao : { ...dao, timelock, minDelay: await readDelay(timelock, dao.at) };
 }
 

@@ -1,24 +1,15 @@
-import { governorAbi } from "../../lib/abi.ts";
+// How a governor of any kind counts, for callers that know only its address.
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { readMany, readOptionalViews, wordsOf } from "../../chain/views.ts";
-import type { GovernorHistory } from "./governor-log.ts";
+import { SIDES } from "./governors/governor.ts";
+import type { Side } from "./governors/governor.ts";
+import { hasModules } from "./governors/openzeppelin.ts";
+import { askAt, readKind } from "./governors/table.ts";
+import { VENUS_GETTERS } from "./governors/venus.ts";
 
-/** What Governor Bravo, Compound's timelock and their tokens answer in the place of OpenZeppelin's functions. */
-export const bravoAbi = new Abi([
-  "function comp() view returns (address)",
-  "function uni() view returns (address)",
-  "function quorumVotes() view returns (uint256)",
-  "function proposals(uint256 id) view returns (uint256, address, uint256 eta, uint256, uint256, uint256 forVotes, uint256 againstVotes, uint256 abstainVotes, bool, bool)",
-  "function queue(uint256 id)",
-  "function execute(uint256 id) payable",
-  "function propose(address[] targets, uint256[] values, string[] signatures, bytes[] calldatas, string description) returns (uint256)",
-  "function delay() view returns (uint256)",
-  "function getCurrentVotes(address account) view returns (uint96)",
-  "function getPriorVotes(address account, uint256 blockNumber) view returns (uint96)",
-  "function totalSupply() view returns (uint256)",
-]);
+export { bravoAbi } from "./governors/bravo.ts";
+export { SIDES };
 
 /** What only some governors have: OpenZeppelin's extensions, Venus's vault and timelocks, Nouns' period of edits, Agora's hooks. */
 export const dialectAbi = new Abi([
@@ -26,9 +17,7 @@ export const dialectAbi = new Abi([
   "function clock() view returns (uint48)",
   "function proposalCount() view returns (uint256)",
   "function proposalDetailsAt(uint256 index) view returns (uint256 id)",
-  "function xvsVault() view returns (address)",
-  "function xvsAddress() view returns (address)",
-  "function proposalTimelocks(uint256 proposalType) view returns (address)",
+  ...VENUS_GETTERS,
   "function proposalUpdatablePeriodInBlocks() view returns (uint256)",
   "function hooks() view returns (address)",
 ]);
@@ -40,21 +29,18 @@ export interface Count {
   readonly bravoEta: bigint | null;
 }
 
-/** The votes that a governor of either kind has counted. */
+/** The votes that a governor has counted. */
 export async function readCount(governor: Hex, proposal: bigint | string, at: PinnedReader): Promise<Count> {
-  const id = BigInt(proposal);
-  const views = [governorAbi.at(governor).proposalVotes(id), bravoAbi.at(governor).proposals(id)] as const;
-  const [own, bravo] = await readOptionalViews(views, at);
-  if (own !== null || bravo === null) return { votes: own && [...own], bravoEta: null };
-  return { votes: [bravo.againstVotes, bravo.forVotes, bravo.abstainVotes], bravoEta: bravo.eta };
-}
+  const kind = await readKind(governor, askAt(at));
+  const { votes, eta } = await kind.readProgress(governor, BigInt(proposal), askAt(at));
 
-export const SIDES = ["against", "for", "abstain"] as const;
+  return { votes, bravoEta: kind.numbering === undefined ? null : eta };
+}
 
 /** How a governor counts. */
 export interface Counting {
   /** The votes that count towards the quorum; null where the governor does not say. */
-  readonly quorumOf: readonly (typeof SIDES)[number][] | null;
+  readonly quorumOf: readonly Side[] | null;
   /** Whether a voter may split the votes. */
   readonly isFractional: boolean;
   /** Optimism's: a proposal's type sets its quorum and its majority, and a delegate may vote in several parts. */
@@ -62,37 +48,18 @@ export interface Counting {
 }
 
 export async function readCounting(governor: Hex, at: PinnedReader): Promise<Counting> {
-  const views = [dialectAbi.at(governor).COUNTING_MODE(), bravoAbi.at(governor).quorumVotes()] as const;
-  const [mode, bravoQuorum] = await readOptionalViews(views, at);
-  const keys = new URLSearchParams(mode ?? (bravoQuorum === null ? "" : "quorum=bravo"));
+  const kind = await readKind(governor, askAt(at));
+
+  return toCounting(await kind.readCountingMode(governor, askAt(at)));
+}
+
+export function toCounting(mode: string | null): Counting {
+  const keys = new URLSearchParams(mode ?? "");
   const named = keys.get("quorum")?.replace("bravo", "for").split(",") ?? [];
   const quorumOf = SIDES.filter((side) => named.includes(side));
   return {
     quorumOf: quorumOf.length > 0 ? quorumOf : null,
     isFractional: mode?.includes("fractional") === true,
-    hasModules: keys.get("params") === "modules",
+    hasModules: hasModules(mode),
   };
-}
-
-/** Bravo's record of a proposal has ten words, and the start of the vote is the fourth. Nouns' has more, in another order. */
-const isOfNouns = (record: readonly bigint[], voteStart: bigint | undefined): boolean =>
-  record.length > 10 && voteStart !== undefined && record[3] !== voteStart;
-
-/** Why a governor's proposals cannot be read; null if nothing speaks against it. */
-export async function whyUnreadable(
-  governor: Hex,
-  { hasEdits, proposals }: GovernorHistory,
-  at: PinnedReader,
-): Promise<string | null> {
-  const newest = proposals.at(-1);
-  const record = bravoAbi.at(governor).proposals(newest?.id ?? 0);
-  const [[editPeriod], [answer]] = await Promise.all([
-    readOptionalViews([dialectAbi.at(governor).proposalUpdatablePeriodInBlocks()], at),
-    readMany([record], at),
-  ]);
-  if (hasEdits || editPeriod !== null)
-    return "it lets a proposer replace the calls of a proposal, as Nouns' governor does, so the calls that were announced may not be those that run";
-  return answer != null && isOfNouns(wordsOf(answer), newest?.voteStart)
-    ? "it keeps its proposals in another form than Governor Bravo, as Nouns' governor does, so its votes cannot be read"
-    : null;
 }

@@ -10,6 +10,7 @@ import type { Execution, ProposalAction } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
 import { bravoAbi, dialectAbi } from "./dialects.ts";
 import type { CreatedProposal } from "./governor-log.ts";
+import { findType } from "./governors/governor.ts";
 import { compareWithTimelock } from "./queued.ts";
 import { STATE, isOver, readStates } from "./under-way.ts";
 
@@ -51,12 +52,14 @@ export const foreseeExecution = (
   description: string,
   dao: Dao,
 ): Promise<Execution> =>
-  follow(actions, { description: `${description}\n`, type: 0n }, dao).then(toExecution);
+  follow(actions, { description: `${description}\n`, type: findType(dao.timelock, dao.timelocks) }, dao).then(
+    toExecution,
+  );
 
 async function follow(
   actions: readonly ProposalAction[],
   proposal: OpenProposal | NewProposal,
-  { config: { governor }, timelock, votesAt, token, times, at }: Dao,
+  { config: { governor }, kind, timelock, votesAt, token, times, at }: Dao,
 ): Promise<Rehearsed> {
   // Agora's governor names its hooks, so this is known on an endpoint without state overrides too.
   const hooks = await readOptionalView(dialectAbi.at(governor).hooks(), at);
@@ -70,7 +73,7 @@ async function follow(
   return rehearse(
     actions,
     proposal,
-    { governor, timelock, votes: votesAt, tokenViews, targets, clock: times.now, weight },
+    { governor, kind, timelock, votes: votesAt, tokenViews, targets, clock: times.now, weight },
     at,
   );
 }

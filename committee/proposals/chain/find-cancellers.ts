@@ -7,27 +7,16 @@ import { quantity } from "../../chain/rpc.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
 import { cancellerAbi, seatAbi, timelockAbi } from "../../lib/abi.ts";
-import { Abi } from "../../lib/calls.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { listCalldatas } from "./canceller.ts";
 import type { Canceller } from "./canceller.ts";
 import type { GovernorHistory } from "./governor-log.ts";
+import { SEATS } from "./governors/table.ts";
 
 export const CANCELLER_ROLE = hashOfText("CANCELLER_ROLE") as Hex;
 /** Before OpenZeppelin 4.6, a timelock lets only its proposers cancel. */
 export const PROPOSER_ROLE = hashOfText("PROPOSER_ROLE") as Hex;
-
-/** The guardian's seat in Venus's governor, and in Compound's. */
-export const guardianSeatAbi = new Abi([
-  "function guardian() view returns (address)",
-  "function _setGuardian(address guardian)",
-  "function proposalGuardian() view returns (address account, uint96 expiration)",
-  "function setProposalGuardian((address account, uint96 expiration) guardian)",
-]);
-
-/** The expiration with which a `GuardianSeat` gets Compound's seat. */
-export const NO_EXPIRATION = 2n ** 96n - 1n;
 
 /** The contracts that a proposal has asked to `activate()`, the newest first. Anybody can put a contract on this list. */
 export function listActivated({ proposals }: GovernorHistory): readonly Hex[] {
@@ -49,18 +38,19 @@ export async function findRoleSource(
   timelock: Hex | null,
   at: PinnedReader,
 ): Promise<Hex | null> {
-  const views = [
-    timelockAbi.at(timelock ?? governor).hasRole(CANCELLER_ROLE, governor),
-    guardianSeatAbi.at(governor).guardian(),
-    guardianSeatAbi.at(governor).proposalGuardian(),
-  ] as const;
-  const [hasRole, ofVenus, ofCompound] = await readOptionalViews(views, at);
+  const [hasRole, holders] = await Promise.all([
+    readOptionalView(timelockAbi.at(timelock ?? governor).hasRole(CANCELLER_ROLE, governor), at),
+    readOptionalViews(
+      SEATS.map(({ holder }) => holder(governor)),
+      at,
+    ),
+  ]);
   if (timelock !== null && hasRole !== null) return timelock;
 
-  const guardian = ofVenus ?? ofCompound?.account;
+  const guardian = holders.find((holder) => holder !== null)?.account;
   if (guardian === undefined) return null;
 
-  return (await readOptionalView(seatAbi.at(guardian).isHeld(), at)) === true ? guardian : null;
+  return (await readOptionalView(seatAbi.at(guardian).isHeld(), at)) === true ? lowerHex(guardian) : null;
 }
 
 /** Each role source gives the timelock one of these when it is created: the first in version 5, the second in 4. */

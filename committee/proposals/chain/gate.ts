@@ -8,7 +8,6 @@ import { recognise } from "../fingerprint.ts";
 import { SLOTS } from "../simulation/watch.ts";
 import type { Gate, ProposalJson } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
-import { dialectAbi } from "./dialects.ts";
 import { ownAbi } from "./own-contracts.ts";
 
 type GateJson = NonNullable<ProposalJson["gate"]> & Pick<Gate, "parts" | "sources">;
@@ -18,9 +17,6 @@ const quorumAbi = new Abi(["function quorumNumerator() view returns (uint256)"])
 const listKnown = (addresses: readonly (Hex | null)[]): Hex[] => [
   ...new Set(addresses.filter((address): address is Hex => address !== null && address !== NOBODY)),
 ];
-
-/** Venus has a timelock for each. */
-const PROPOSAL_TYPES = [0, 1, 2];
 
 /** ERC-1967. */
 const BEACON_SLOT = "0xa3f0ad74e5423aebfd80d3ef4346578335a9a72aeaee59ff6cb3582b35133d50";
@@ -57,11 +53,7 @@ export async function readGate(dao: Dao): Promise<GateJson | undefined> {
   if (canceller === null && ownSettings === null && !isGateUnknown) return undefined;
 
   const committee = oracle && (await readOptionalView(ownAbi.at(oracle).committee(), at));
-  const timelocks = await readOptionalViews(
-    PROPOSAL_TYPES.map((type) => dialectAbi.at(governor).proposalTimelocks(type)),
-    at,
-  );
-  const executors = listKnown([governor, timelock, itsTimelock, ...timelocks]);
+  const executors = listKnown([governor, timelock, itsTimelock, ...dao.timelocks]);
   const parts = listKnown([
     ...executors,
     ...cancellers.flatMap(({ address, roleSource }) => [address, roleSource]),

@@ -1,7 +1,10 @@
-import { AbiCoder, ParamType, ZeroAddress, id as topicOf, keccak256 } from "ethers";
+import { AbiCoder, EventFragment, ParamType } from "ethers";
 import type { RawLog } from "../../chain/logs.ts";
-import { fromHex, lowerHex } from "../../lib/hex.ts";
+import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
+import type { EventReader, Fields } from "./governors/events.ts";
+import { EDIT_EVENTS } from "./governors/nouns.ts";
+import { GOVERNORS } from "./governors/table.ts";
 
 /** Where an event stands: later ones compare greater. */
 export interface Position {
@@ -54,74 +57,26 @@ export interface GovernorEvent {
   readonly unknown?: bigint;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-type Reader = (fields: Fields, at: Position) => Omit<GovernorEvent, "at">;
+interface KnownEvent {
+  readonly topic: string;
+  readonly types: readonly ParamType[];
+  readonly read: EventReader;
+}
 
-/** Bytes as text, with a mark for what is no UTF-8. */
-const toText = (bytes: string): string => fromHex(bytes).toString("utf8");
+/** Texts are read as bytes: one that is no UTF-8 must not keep anybody from reading the other proposals. */
+const withTextAsBytes = (field: ParamType): ParamType =>
+  ParamType.from(field.format("full").replaceAll(/\bstring\b/g, "bytes"), true);
 
-const created: Reader = (fields, at) => {
-  const read = fields as Partial<CreatedProposal> & Omit<CreatedProposal, "targets" | "values">;
-  const { id, voteStart, voteEnd, type, module } = read;
-  const lists: Partial<CreatedProposal> = fields;
-  const proposal: CreatedProposal = {
-    id,
-    at,
-    voteStart,
-    voteEnd,
-    proposer: lowerHex(read.proposer),
-    targets: [...(lists.targets ?? [])].map(lowerHex),
-    values: [...(lists.values ?? [])],
-    signatures: [...(lists.signatures ?? [])].map(toText),
-    calldatas: [...(lists.calldatas ?? [])].map(lowerHex),
-    description: toText(read.description),
-    descriptionHash: keccak256(read.description) as Hex,
-    ...(type !== undefined && { type }),
-    ...(module !== undefined && { module: lowerHex(module) }),
-  };
-  return { proposal };
-};
+/** The lowest rows come first, so that a variant changes nothing for the kinds that it builds on. */
+const FORMS = new Set([...EDIT_EVENTS, ...GOVERNORS.toReversed().flatMap(({ events }) => events)]);
 
-/** Three packed numbers of 128 bits. */
-const FRACTIONS = /^0x(.{32})(.{32})(.{32})$/;
+const BY_TOPIC = Map.groupBy(
+  [...FORMS].map(([signature, read]): KnownEvent => {
+    const { topicHash, inputs } = EventFragment.from(signature);
 
-const voted: Reader = (fields, at) => {
-  const { voter, support, params = "" } = fields as { voter: string; support: bigint; params?: string };
-  const { proposalId, weight } = fields as Pick<CastVote, "proposalId" | "weight">;
-  const fractions = FRACTIONS.exec(params)?.slice(1);
-  const vote = { at, proposalId, weight, voter: lowerHex(voter), support: Number(support) };
-  return { vote: fractions ? { ...vote, fractions: fractions.map((one) => BigInt(`0x${one}`)) } : vote };
-};
-
-const WHO = "uint256 id, address proposer";
-const CALLS = "address[] targets, uint256[] values, string[] signatures, bytes[] calldatas";
-const MODULE = "address module, bytes data";
-const WHEN = "uint256 voteStart, uint256 voteEnd, string description";
-const VOTE = "address voter, uint256 proposalId, uint8 support, uint256 weight, string reason";
-
-const READERS: readonly (readonly [name: string, fields: string, Reader])[] = [
-  ...[CALLS, MODULE].flatMap((what) =>
-    ["", ", uint8 type"].map(
-      (type) => ["ProposalCreated", `${WHO}, ${what}, ${WHEN}${type}`, created] as const,
-    ),
-  ),
-  ["VoteCast", VOTE, voted],
-  ["VoteCastWithParams", `${VOTE}, bytes params`, voted],
-  ["ProposalExecuted", "uint256 id", ({ id }) => ({ executed: id as bigint })],
-  ["ProposalCanceled", "uint256 id", () => ({})],
-  ["VotingPeriodSet", "uint256 old, uint256 now", ({ old }) => (old === 0n ? { isFirst: true } : {})],
-  ["TimelockChange", "address old, address now", ({ old }) => (old === ZeroAddress ? { isFirst: true } : {})],
-  ["ProposalTransactionsUpdated", `${WHO}, ${CALLS}, string note`, () => ({ isEdit: true })],
-  ["ProposalUpdated", `${WHO}, ${CALLS}, string description, string note`, () => ({ isEdit: true })],
-];
-
-const BY_TOPIC = new Map(
-  READERS.map(([name, fields, read]) => {
-    const list = fields.split(", ");
-    // Texts are read as bytes: one that is no UTF-8 must not keep anybody from reading the other proposals.
-    const types = list.map((field) => ParamType.from(field.replace(/^string/, "bytes")));
-    return [topicOf(`${name}(${list.map((field) => field.split(" ")[0]).join()})`), { types, read }];
+    return { topic: topicHash, types: inputs.map(withTextAsBytes), read };
   }),
+  ({ topic }) => topic,
 );
 
 const coder = AbiCoder.defaultAbiCoder();
@@ -130,14 +85,19 @@ const coder = AbiCoder.defaultAbiCoder();
 export function readEvent({ topics, data, blockNumber, logIndex }: RawLog): GovernorEvent {
   const [topic = "", ...indexed] = topics.map(lowerHex);
   const at = { blockNumber: BigInt(blockNumber), index: Number(logIndex) };
-  const known = BY_TOPIC.get(topic);
-  const fields = known && decode(known.types, indexed, data);
-  if (fields) return { at, ...known.read(fields, at) };
+
+  for (const { types, read } of BY_TOPIC.get(topic) ?? []) {
+    const fields = decode(types, indexed, data);
+    if (fields !== null) return { at, ...read(fields, at) };
+  }
+
   const first = indexed[0] ?? data.slice(0, 66);
   return first.length === 66 ? { at, unknown: BigInt(first) } : { at };
 }
 
-function decode(types: readonly ParamType[], indexed: readonly Hex[], data: string): Fields | null {
+function decode(declared: readonly ParamType[], indexed: readonly Hex[], data: string): Fields | null {
+  const types = [...declared.filter((type) => type.indexed), ...declared.filter((type) => !type.indexed)];
+
   try {
     const head = coder.decode(
       types.slice(0, indexed.length),

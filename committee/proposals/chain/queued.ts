@@ -7,12 +7,16 @@ import { listCalls } from "../simulation/governor/rehearse.ts";
 import type { Rehearsed } from "../simulation/governor/rehearse.ts";
 import type { Execution, ProposalAction } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
+import type { Ask } from "./governors/governor.ts";
 
 /** Of a `TimelockController`, and of Compound's timelock. */
 const queueAbi = new Abi([
   "function getTimestamp(bytes32 id) view returns (uint256)",
   "function queuedTransactions(bytes32 id) view returns (bool)",
 ]);
+
+export const isCompoundTimelock = async (timelock: Hex, ask: Ask): Promise<boolean> =>
+  (await ask(queueAbi.at(timelock).queuedTransactions(ZeroHash))) !== null;
 
 /** The timestamp of an operation that was executed. */
 const DONE = 1n;

@@ -1,12 +1,13 @@
 import { id as hashOfText } from "ethers";
-import { governorAbi, votesAbi } from "../../lib/abi.ts";
+import { votesAbi } from "../../lib/abi.ts";
 import type { View } from "../../lib/calls.ts";
 import { merkleLeaf } from "../../lib/merkle.ts";
 import { readOptionalView } from "../../chain/views.ts";
-import { bravoAbi, readCount } from "./dialects.ts";
+import { bravoAbi } from "./dialects.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import type { CreatedProposal } from "./governor-log.ts";
+import { askAt } from "./governors/table.ts";
 import { readExecution } from "./execution.ts";
 import { actionsOf, readPayload } from "./payload.ts";
 import type { Tools } from "./payload.ts";
@@ -82,17 +83,17 @@ export function titleOf(text: string): string {
   const [head = "", matter = ""] = /^\s*---\r?\n(.*?)\n---\s*/s.exec(description) ?? [];
   const inJson = /^\s*\{.*?"title":\s*"((?:[^"\\]|\\.)*)"/s.exec(description)?.[1];
   const title = inJson?.replaceAll(/\\(["\\/])/g, "$1") ?? /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
-  return (
-    title ?? (description.slice(head.length).trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim()
-  );
+  // Some proposers type a line break as a backslash and an n.
+  const body = description.slice(head.length).replaceAll(/(\\r)?\\n/g, "\n");
+  return title ?? (body.trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim();
 }
 
 async function readTiming(
   { id, voteStart, voteEnd, at: { blockNumber } }: CreatedProposal,
-  { config: { governor }, times, minDelay, at }: Dao,
+  { config: { governor }, kind, times, minDelay, at }: Dao,
 ): Promise<ProposalJson["timing"]> {
   // A late quorum moves the end that the event named.
-  const deadline = await readOptionalView(governorAbi.at(governor).proposalDeadline(id), at);
+  const { end: deadline } = await kind.readProgress(governor, id, askAt(at));
   const createdAt = Number(await times.timeOf(blockNumber));
   // The times of a parent chain's blocks are estimates, and may be a little early.
   const start = Math.max(createdAt, Number(await times.momentOf(voteStart)));
@@ -110,22 +111,23 @@ export async function readPower(
   measured: Measured | null,
   dao: Dao,
 ): Promise<ProposalJson["power"]> {
-  const { config, times, token, votesAt, counting, freshBlocks, at } = dao;
+  const { config, times, token, votesAt, kind, freshBlocks, at } = dao;
   const ask = async (view: View<bigint>) => (await readOptionalView(view, at))?.toString() ?? null;
-  // A governor whose `quorum` takes something else than a time answers 0.
-  const askQuorum = async (view: View<bigint>) => ask(view).then((votes) => (votes === "0" ? null : votes));
   const settled = voteStart < times.now ? voteStart : times.now - 1n;
   const isMeasured = votesAt !== null && measured !== null;
+  const quorum = await kind.readQuorum(
+    config.governor,
+    { id, start: isMeasured ? voteStart : null },
+    askAt(at),
+  );
   return {
     token,
     totalSupply:
       token &&
       ((await ask(votesAbi.at(token).getPastTotalSupply(settled))) ??
         (await ask(bravoAbi.at(token).totalSupply()))),
-    quorum:
-      (isMeasured
-        ? await askQuorum(governorAbi.at(config.governor).quorum(counting.hasModules ? id : voteStart))
-        : null) ?? (await askQuorum(bravoAbi.at(config.governor).quorumVotes())),
+    // A governor whose `quorum` takes something else than a time answers 0.
+    quorum: quorum === null || quorum === 0n ? null : quorum.toString(),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,
   };
@@ -135,9 +137,9 @@ export async function readPower(
 async function assertTally(
   { id }: CreatedProposal,
   votes: ProposalJson["votes"],
-  { config: { governor }, at }: Dao,
+  { config: { governor }, kind, at }: Dao,
 ): Promise<void> {
-  const { votes: tally } = await readCount(governor, id, at);
+  const { votes: tally } = await kind.readProgress(governor, id, askAt(at));
   if (votes === null || tally === null) return;
   const sum = (support: string) =>
     votes.reduce((total, vote) => (vote.support === support ? total + BigInt(vote.weight) : total), 0n);

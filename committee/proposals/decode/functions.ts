@@ -1,5 +1,6 @@
 import { FunctionFragment, ZeroHash, id } from "ethers";
 import type { Hex } from "../../lib/hex.ts";
+import { GOVERNORS } from "../chain/governors/table.ts";
 import { INTERFACES } from "./interfaces.ts";
 import type { FunctionKind } from "./interfaces.ts";
 
@@ -11,20 +12,42 @@ export interface KnownFunction {
   readonly sentence: string | null;
 }
 
+/** What interfaces.ts calls the lists of a governor's `propose`. */
+const LIST_NAMES = new Map([
+  ["targets", "target"],
+  ["values", "value"],
+  ["signatures", "signature"],
+  ["calldatas", "data"],
+]);
+
+/** Throws where the lists have other names, because the proposal would then seem to make no call. */
+function toProposeRow(signature: string): string {
+  const row = signature.replace(/^function /, "").replaceAll(/\w+/g, (word) => LIST_NAMES.get(word) ?? word);
+  if (/ target\b/.test(row) && / data\b/.test(row)) return row;
+
+  throw new Error(`${signature} must name its lists "targets" and "calldatas".`);
+}
+
+const PROPOSE_ROWS = [...new Set(GOVERNORS.map(({ proposeSignature }) => toProposeRow(proposeSignature)))];
+
+export const isPropose = ({ kind, fragment }: KnownFunction): boolean =>
+  kind === "scheduler" && PROPOSE_ROWS.some((row) => row.startsWith(`${fragment.name}(`));
+
 let known: ReadonlyMap<string, KnownFunction> | undefined;
 
 /** All functions of interfaces.ts, by selector. They are parsed when the first one is asked for. */
 export function knownFunctions(): ReadonlyMap<string, KnownFunction> {
   known ??= new Map(
-    Object.entries(INTERFACES).flatMap(([kind, rows]) =>
-      rows
-        .trim()
-        .split(/[;\n]/)
-        .map((row) => {
-          const [signature = "", sentence = null] = row.trim().split(" | ");
-          const fragment = FunctionFragment.from(`function ${signature}`);
-          return [fragment.selector, { fragment, sentence, kind: kind as FunctionKind }] as const;
-        }),
+    Object.entries({ ...INTERFACES, scheduler: [INTERFACES.scheduler, ...PROPOSE_ROWS].join("\n") }).flatMap(
+      ([kind, rows]) =>
+        rows
+          .trim()
+          .split(/[;\n]/)
+          .map((row) => {
+            const [signature = "", sentence = null] = row.trim().split(" | ");
+            const fragment = FunctionFragment.from(`function ${signature}`);
+            return [fragment.selector, { fragment, sentence, kind: kind as FunctionKind }] as const;
+          }),
     ),
   );
   return known;

@@ -333,16 +333,14 @@ export const INTERFACES = {
     executeBatch(address[] target, uint256[] value, bytes[] data, bytes32, bytes32)
     executeTransaction(address target, uint256 value, string signature, bytes data, uint256)
     executeTransaction(address target, uint256 value, string signature, bytes data, uint256, bool delegates)`,
-  /** Carriers whose calls are made later: after a timelock, or after a vote. */
+  /** Carriers whose calls are made later: after a timelock, or after a vote. functions.ts adds each governor's `propose`. */
   scheduler: `
     submit(bytes data); schedule(address target, uint256 value, bytes data, bytes32, bytes32, uint256)
     scheduleBatch(address[] target, uint256[] value, bytes[] data, bytes32, bytes32, uint256)
     queueTransaction(address target, uint256 value, string signature, bytes data, uint256)
     queueTransaction(address target, uint256 value, string signature, bytes data, uint256, bool delegates)
     queue(address[] target, uint256[] value, string[] signature, bytes[] data, bool[] delegates)
-    createPayload((address target, bool delegates, uint8, uint256 value, string signature, bytes data)[] calls)
-    propose(address[] target, uint256[] value, bytes[] data, string)
-    propose(address[] target, uint256[] value, string[] signature, bytes[] data, string)`,
+    createPayload((address target, bool delegates, uint8, uint256 value, string signature, bytes data)[] calls)`,
   /** Carriers whose calls are made on another chain. */
   bridge: `
     execute(uint16, bytes data, bytes, address)

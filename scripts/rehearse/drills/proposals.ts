@@ -23,12 +23,8 @@ const QUIET_BLOCKS = 7_200;
 const DAY_S = 86_400;
 
 const ABI = new Abi([
-  "function _setGuardian(address guardian)",
-  "function guardian() view returns (address)",
   "function hasRole(bytes32 role, address account) view returns (bool)",
-  "function proposalGuardian() view returns (address account, uint96 expiration)",
   "function revokeRole(bytes32 role, address account)",
-  "function setProposalGuardian((address account, uint96 expiration) guardian)",
   "function transfer(address to, uint256 amount)",
 ]);
 
@@ -145,12 +141,10 @@ export async function voteOnProposals(system: System): Promise<Findings> {
 }
 
 /** Gives the governor's seat back to whoever held it on the real chain. */
-async function listReseating({ fork }: System, { gate, kind }: ForkDao): Promise<readonly Transaction[]> {
-  const governor = ABI.at(gate.governor);
-  if (kind === "timelock") return [];
-  if (kind === "venus") return [governor._setGuardian(await fork.viewOnSource(governor.guardian()))];
+async function listReseating({ fork }: System, { gate, seat }: ForkDao): Promise<readonly Transaction[]> {
+  if (seat === undefined) return [];
 
-  return [governor.setProposalGuardian(await fork.viewOnSource(governor.proposalGuardian()))];
+  return [seat.give(gate.governor, await fork.viewOnSource(seat.holder(gate.governor)))];
 }
 
 /** No node runs, so nothing is scored and every gated proposal is Strict. A stranger tries to cancel each vote. */

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ZeroAddress, ZeroHash } from "ethers";
+import { GOVERNORS } from "../../../committee/proposals/chain/governors/table.ts";
 import { readDraftFile } from "../../../scripts/proposals/draft-file.ts";
 import { reviewCalls } from "../../../scripts/proposals/reviewer.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
@@ -71,6 +72,52 @@ describe("readDraftFile", () => {
       expect(classOf({ ...lists, signatures, calldatas: [`0x${HANDOVER.slice(10)}`, "0x"] })).to.equal(
         "Strict",
       );
+    });
+
+    it("are read in both forms that Venus's tooling writes", () => {
+      const shared = {
+        targets: [TARGET],
+        values: ["0"],
+        signatures: ["transferOwnership(address)"],
+        type: 2,
+      };
+      const forApp = { ...shared, params: [[THIEF]], meta: { title: "VIP-1", description: "Upkeep" } };
+      const forExplorer = { ...shared, calldata: [`0x${HANDOVER.slice(10)}`], description: {} };
+
+      expect(read(forApp)).to.include({ description: "VIP-1\nUpkeep", type: 2n });
+      expect(read(forApp).actions).to.deep.equal(read(forExplorer).actions);
+      expect(classOf(forApp)).to.equal("Strict");
+      expect(() => read({ ...forApp, params: [[7]] })).to.throw("does not fit");
+      expect(() => read({ ...forApp, ...forExplorer })).to.throw("keep the right one");
+    });
+
+    it("are read within a Safe's call of each governor's propose", () => {
+      const draft = { targets: [TARGET, TARGET], values: [0n, 0n], calldatas: [HANDOVER, HANDOVER] };
+
+      for (const { name, propose } of GOVERNORS) {
+        const { data } = propose(TOKEN, { ...draft, description: "Upkeep", type: 0n });
+        const { review, warnings } = reviewCalls(read({ transactions: [{ to: TOKEN, data }] }));
+
+        expect(review.class, name).to.equal("Strict");
+        expect(String(warnings), name).to.contain("Calls 1.1 and 1.2 are equal");
+      }
+    });
+
+    it("may stand beside a step by number only as calls.json has it, and with a warning", () => {
+      const execute = call("execute(uint256)", 7);
+
+      expect(String(read({ ...lists, governor: { execute } }).warnings)).to.contain("proposal 7");
+      expect(() => read({ ...lists, execute })).to.throw("not in the file's list");
+      expect(() => read({ ...lists, governor: { execute: HANDOVER } })).to.throw("not in the file's list");
+    });
+
+    it("name no proposer, and end their title at a line break that was typed as two characters", () => {
+      const { names, title } = reviewCalls(
+        read({ ...lists, description: String.raw`# A renewal\n\nWords.` }),
+      );
+
+      expect(names).not.to.have.property(ZeroAddress);
+      expect(title).to.equal("A renewal");
     });
 
     it("are refused if a list is short or wrong, or if another call stands beside them", () => {

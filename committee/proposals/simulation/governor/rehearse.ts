@@ -1,24 +1,13 @@
 // Finds out whether a governor executes the calls that a proposal lists, by letting it queue and execute them.
 import { ZeroHash, id as hashOfText, solidityPackedKeccak256 } from "ethers";
 import { governorAbi } from "../../../lib/abi.ts";
-import { Abi } from "../../../lib/calls.ts";
 import type { Hex } from "../../../lib/hex.ts";
-import { bravoAbi } from "../../chain/dialects.ts";
 import { calldataOf } from "../../decode/calls.ts";
 import { NoSimulation, decodeWord } from "../run.ts";
 import type { SimulatingReader } from "../run.ts";
 import type { Execution, ProposalAction } from "../../snapshot.ts";
 import { Stage } from "./stage.ts";
 import type { Cast, Played, Step } from "./stage.ts";
-
-const stepsAbi = new Abi([
-  "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
-  "function castVote(uint256 id, uint8 support)",
-  "function proposalSnapshot(uint256 id) view returns (uint256)",
-]);
-const venusAbi = new Abi([
-  "function propose(address[] targets, uint256[] values, string[] signatures, bytes[] calldatas, string description, uint8 proposalType) returns (uint256)",
-]);
 
 /** A proposal that the governor has, and that has not ended. Its times are in the governor's clock. */
 export interface OpenProposal {
@@ -31,11 +20,8 @@ export interface OpenProposal {
 /** A proposal that the rehearsal has to make first. */
 export interface NewProposal {
   readonly description: string;
-  /** Venus's. */
   readonly type: bigint;
 }
-
-const FOR = 1;
 
 /** A verdict, and what a queued proposal must have in the real timelock for it to hold. */
 export interface Rehearsed extends Execution {
@@ -80,7 +66,7 @@ export async function rehearse(
   );
 }
 
-/** A governor has the functions of one kind, and the steps of the other kind fail. The last two steps execute. */
+/** The last step executes. */
 async function rehearseOpen(
   actions: readonly ProposalAction[],
   proposal: OpenProposal,
@@ -89,14 +75,10 @@ async function rehearseOpen(
   earlier: readonly Step[] = [],
 ): Promise<Rehearsed> {
   const { id, descriptionHash } = proposal;
-  const { governor } = cast;
-  const calls = [...listCalls(actions), descriptionHash] as const;
-  const execution = [
-    bravoAbi.at(governor).queue(id),
-    governorAbi.at(governor).queue(...calls),
-    bravoAbi.at(governor).execute(id),
-    governorAbi.at(governor).execute(...calls),
-  ].map(atOnce);
+  const { governor, kind } = cast;
+  const [targets, values, calldatas] = listCalls(actions);
+  const submitted = { id, targets, values, calldatas, descriptionHash };
+  const execution = [kind.queue(governor, submitted), kind.execute(governor, submitted)].map(atOnce);
 
   const voting = await listVotingSteps(proposal, cast, stage, earlier);
   return judge(await stage.play([...earlier, ...voting, ...execution]), actions, cast);
@@ -105,17 +87,18 @@ async function rehearseOpen(
 /** They wait no longer than the vote lasts, because some governors let a passed proposal expire. */
 async function listVotingSteps(
   { id, vote }: OpenProposal,
-  { governor, clock }: Cast,
+  cast: Cast,
   stage: Stage,
   earlier: readonly Step[],
 ): Promise<Step[]> {
   if (vote === null) return [];
 
+  const { governor, kind, clock } = cast;
   const untilOpen = measureWait(clock, vote.start);
-  const castVote = { wait: untilOpen, data: stepsAbi.at(governor).castVote(id, FOR).data };
+  const castVote = { wait: untilOpen, data: kind.ballots(governor, id).for.data };
 
   // The deciding vote itself can move the deadline.
-  const { end } = (await readVotingTimes([...earlier, castVote], id, governor, stage)) ?? vote;
+  const { end } = (await readVotingTimes([...earlier, castVote], id, cast, stage)) ?? vote;
   return [
     castVote,
     { wait: measureWait(clock + untilOpen, end), data: governorAbi.at(governor).state(id).data },
@@ -131,25 +114,18 @@ async function rehearseNew(
   cast: Cast,
   stage: Stage,
 ): Promise<Execution> {
-  const { governor } = cast;
+  const { governor, kind } = cast;
   const [targets, values, calldatas] = listCalls(actions);
-  const bravoArguments = [targets, values, targets.map(() => ""), calldatas, description] as const;
-  const ways = [
-    stepsAbi.at(governor).propose(targets, values, calldatas, description),
-    bravoAbi.at(governor).propose(...bravoArguments),
-    venusAbi.at(governor).propose(...bravoArguments, type),
-  ].map(atOnce);
+  const propose = atOnce(kind.propose(governor, { targets, values, calldatas, description, type }));
 
-  const proposed = await stage.play(ways);
+  const proposed = await stage.play([propose]);
   if (proposed === null || proposed.outsider !== null) return judge(proposed, actions, cast);
 
-  const way = proposed.answers.findIndex((answer) => answer !== null);
-  const propose = ways[way];
-  const id = decodeWord(proposed.answers[way]);
+  const id = decodeWord(proposed.answers[0]);
   // Some governors take proposals only from listed accounts.
-  if (propose === undefined || id === null) return UNTRIED;
+  if (id === null) return UNTRIED;
 
-  const vote = await readVotingTimes([propose], id, governor, stage);
+  const vote = await readVotingTimes([propose], id, cast, stage);
   if (vote === null) return UNFOLLOWED;
 
   const descriptionHash = hashOfText(description) as Hex;
@@ -159,19 +135,14 @@ async function rehearseNew(
 async function readVotingTimes(
   earlier: readonly Step[],
   id: bigint,
-  governor: Hex,
+  { governor, kind }: Cast,
   stage: Stage,
 ): Promise<OpenProposal["vote"]> {
-  const views = [
-    stepsAbi.at(governor).proposalSnapshot(id),
-    governorAbi.at(governor).proposalDeadline(id),
-    bravoAbi.at(governor).proposals(id),
-  ];
-  const played = await stage.play([...earlier, ...views.map(atOnce)]);
-  const [snapshot, deadline, record] = played?.answers.slice(earlier.length) ?? [];
+  const views = kind.votingTimes(governor, id);
+  const played = await stage.play([...earlier, atOnce(views.start), atOnce(views.end)]);
 
-  const start = decodeWord(snapshot) ?? decodeWord(record, 3);
-  const end = decodeWord(deadline) ?? decodeWord(record, 4);
+  const start = views.start.decode(played?.answers.at(-2));
+  const end = views.end.decode(played?.answers.at(-1));
   return start === null || end === null || end < start ? null : { start, end };
 }
 
@@ -183,7 +154,7 @@ function judge(played: Played | null, actions: readonly ProposalAction[], cast: 
   const listed = hashCalls(
     actions.filter(({ target }) => cast.timelock !== null || target !== cast.governor),
   );
-  const hasExecuted = played.answers.slice(-2).some((answer) => answer !== null);
+  const hasExecuted = played.answers.at(-1) != null;
 
   if (played.queued !== ZeroHash && played.queued !== listed) return { verdict: "other" };
   if (hasExecuted)

@@ -4,6 +4,7 @@ import { quantity } from "../../../chain/rpc.ts";
 import { GOVERNOR_REHEARSAL_CODE } from "../../../lib/bytecode.ts";
 import { Abi } from "../../../lib/calls.ts";
 import type { Hex } from "../../../lib/hex.ts";
+import type { GovernorKind } from "../../chain/governors/governor.ts";
 import { constantsIn } from "../code.ts";
 import { GAS, NoSimulation, callWithOverrides } from "../run.ts";
 import type { Overrides, SimulatingReader } from "../run.ts";
@@ -29,6 +30,7 @@ const MOST_CODES = 6;
 /** A governor, and the contracts that it is expected to call. */
 export interface Cast {
   readonly governor: Hex;
+  readonly kind: GovernorKind;
   /** Null where the governor makes the calls itself. */
   readonly timelock: Hex | null;
   readonly votes: Hex | null;

@@ -1,0 +1,62 @@
+// The parts from which a kind of governor describes its events.
+import { keccak256 } from "ethers";
+import { fromHex, lowerHex } from "../../../lib/hex.ts";
+import type { Hex } from "../../../lib/hex.ts";
+import type { CastVote, CreatedProposal, GovernorEvent, Position } from "../governor-events.ts";
+
+/** By name. A text comes as its bytes. */
+export type Fields = Readonly<Record<string, unknown>>;
+export type EventReader = (fields: Fields, at: Position) => Omit<GovernorEvent, "at">;
+
+/**
+ * An event such as `VoteCast(address voter, …)`, and what it says. Mark `indexed` fields only if they are not the first ones.
+ * Logs are told apart by their topic alone, so a variant cannot give another row's event a new meaning.
+ */
+export type EventForm = readonly [signature: string, read: EventReader];
+
+/** Bytes as text, with a mark for what is no UTF-8. */
+const toText = (bytes: string): string => fromHex(bytes).toString("utf8");
+
+/** Takes the fields of `WHO`, `CALLS` and `WHEN` in any order, and a `type` or a `module` if there is one. */
+export const readCreation: EventReader = (fields, at) => {
+  const read = fields as Partial<CreatedProposal> & Omit<CreatedProposal, "targets" | "values">;
+  const { id, voteStart, voteEnd, type, module } = read;
+  const lists: Partial<CreatedProposal> = fields;
+  const proposal: CreatedProposal = {
+    id,
+    at,
+    voteStart,
+    voteEnd,
+    proposer: lowerHex(read.proposer),
+    targets: [...(lists.targets ?? [])].map(lowerHex),
+    values: [...(lists.values ?? [])],
+    signatures: [...(lists.signatures ?? [])].map(toText),
+    calldatas: [...(lists.calldatas ?? [])].map(lowerHex),
+    description: toText(read.description),
+    descriptionHash: keccak256(read.description) as Hex,
+    ...(type !== undefined && { type }),
+    ...(module !== undefined && { module: lowerHex(module) }),
+  };
+  return { proposal };
+};
+
+/** Three packed numbers of 128 bits. */
+const FRACTIONS = /^0x(.{32})(.{32})(.{32})$/;
+
+/** Takes `voter`, `proposalId`, `weight`, and as `support` a place in `SIDES` or a flag that means "for". */
+export const readVote: EventReader = (fields, at) => {
+  const {
+    voter,
+    support,
+    params = "",
+  } = fields as { voter: string; support: bigint | boolean; params?: string };
+  const { proposalId, weight } = fields as Pick<CastVote, "proposalId" | "weight">;
+  const fractions = FRACTIONS.exec(params)?.slice(1);
+  const vote = { at, proposalId, weight, voter: lowerHex(voter), support: Number(support) };
+  return { vote: fractions ? { ...vote, fractions: fractions.map((one) => BigInt(`0x${one}`)) } : vote };
+};
+
+export const WHO = "uint256 id, address proposer";
+export const CALLS = "address[] targets, uint256[] values, string[] signatures, bytes[] calldatas";
+export const WHEN = "uint256 voteStart, uint256 voteEnd, string description";
+export const VOTE = "address voter, uint256 proposalId, uint8 support, uint256 weight, string reason";
