@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ZeroHash, concat, parseEther } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { guardianSeatAbi } from "../../committee/proposals/chain/find-cancellers.ts";
+import { compound } from "../../committee/proposals/chain/governors/compound.ts";
 import { aDaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import { FILE } from "../fixtures/aTrial.ts";
@@ -174,8 +174,8 @@ describe("deploy and check on a gate that is on", function () {
   it("report a seat that expires, and write the proposal that renews it", async () => {
     const { connection, dao, gate, seat, enact } = await aSeatedGate("compound");
     const end = BigInt((await connection.networkHelpers.time.latest()) + 30 * DAY);
-    const governor = guardianSeatAbi.at(await dao.governor.getAddress());
-    await dao.enact([governor.setProposalGuardian([await seat.getAddress(), end])]);
+    const holder = { account: await seat.getAddress(), expiration: end };
+    await dao.enact([compound.seat!.give(await dao.governor.getAddress(), holder)]);
 
     expect(await readRefusal(gate.check())).to.contain(`the gate ends at the Unix time ${end}`);
 
