@@ -1,6 +1,7 @@
 // What Breakwater needs to know of a kind of governor. Each kind has a file beside this one, and a row in table.ts.
+// The web app bundles the table, so a kind must import nothing that needs Node.
+import { ZeroAddress } from "ethers";
 import type { Interface } from "ethers";
-import { NOBODY } from "../../../chain/logs.ts";
 import type { Call, View } from "../../../lib/calls.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import type { EventForm } from "./events.ts";
@@ -132,7 +133,7 @@ export interface GovernorKind {
 export async function findAddress(views: readonly View<Hex>[], ask: Ask): Promise<Hex | null> {
   const answers = await Promise.all(views.map(ask));
 
-  return answers.find((address) => address !== null && address !== NOBODY) ?? null;
+  return answers.find((address) => address !== null && address !== ZeroAddress) ?? null;
 }
 
 /** A token that keeps its votes itself, by the first getter that names one. */
