@@ -52,6 +52,10 @@ const isProposalRule = (file: string): boolean =>
   isIn(file, "committee/proposals") &&
   !isIn(file, "committee/proposals/chain", "committee/proposals/simulation");
 
+/** The decoder takes each governor's signature of `propose` from the table, so that a new governor needs only one row. */
+const takesProposeSignatures = (from: string, to: string): boolean =>
+  from === "committee/proposals/decode/functions.ts" && to === "committee/proposals/chain/governors/table.ts";
+
 const layerOf = (file: string): string => /^committee\/([^/.]+)/.exec(file)?.[1] ?? "";
 
 const jobOf = (file: string): string | undefined => /^committee\/jobs\/([^/]+)/.exec(file)?.[1];
@@ -77,6 +81,7 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
   if (
     isProposalRule(from) &&
     !isProposalRule(to) &&
+    !takesProposeSignatures(from, to) &&
     !isIn(to, "committee/lib", "committee/scoring/explain")
   ) {
     return "The rules about proposals read no chain: they import only lib/ and scoring/explain/.";
