@@ -22,8 +22,11 @@ export interface Reviewed {
   readonly feeds: AddressBySymbol;
 }
 
+/** Hardhat's own provider reports a revert as a `SolidityError`. */
 export const isRefusal = (error: unknown): boolean =>
-  isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION");
+  isError(error, "BAD_DATA") ||
+  isError(error, "CALL_EXCEPTION") ||
+  (error instanceof Error && error.name === "SolidityError");
 
 /** Null where a contract lacks the function, or refuses. */
 export const orNull = <Answer>(answer: Promise<Answer>): Promise<Answer | null> =>

@@ -153,7 +153,7 @@ for (const kind of KINDS)
 
       const twice = [GATED_CALL, GATED_CALL];
       const proposal = await dao.propose(twice);
-      const block = await dao.proposer.provider.getBlock("latest");
+      const block = await dao.proposer.provider!.getBlock("latest");
       const proposing = { target: addressOf(dao.governor), data: (await block!.getTransaction(0)).data };
       const reviews = [
         await reviewer.reviewDraft(twice, "Twice"),
