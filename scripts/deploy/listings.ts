@@ -4,6 +4,7 @@ import type { View } from "../../committee/lib/calls.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { tokenAbi } from "../../committee/lib/token.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import type { Ask } from "../../committee/proposals/chain/governors/governor.ts";
 import { DeployError } from "./chain.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { ParametersError } from "./parameters.ts";
@@ -21,8 +22,11 @@ export interface Reviewed {
   readonly feeds: AddressBySymbol;
 }
 
+/** Hardhat's own provider reports a revert as a `SolidityError`. */
 export const isRefusal = (error: unknown): boolean =>
-  isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION");
+  isError(error, "BAD_DATA") ||
+  isError(error, "CALL_EXCEPTION") ||
+  (error instanceof Error && error.name === "SolidityError");
 
 /** Null where a contract lacks the function, or refuses. */
 export const orNull = <Answer>(answer: Promise<Answer>): Promise<Answer | null> =>
@@ -33,6 +37,11 @@ export const orNull = <Answer>(answer: Promise<Answer>): Promise<Answer | null> 
 
 export const answerOf = async <Answer>({ provider }: Plan, view: View<Answer>): Promise<Answer | null> =>
   view.decode(await orNull(provider.call({ to: view.target, data: view.data })));
+
+export const askWith =
+  (reader: Plan): Ask =>
+  (view) =>
+    answerOf(reader, view);
 
 /** With its checksum, as a plan has addresses. */
 export async function addressFrom(reader: Plan, view: View<Hex>): Promise<string | null> {

@@ -103,7 +103,7 @@ export function describeOwn(effect: Effect, words: OwnVocabulary): string | null
     case "retire()":
       // Only the canceller of release 0.7.0 cannot retire.
       if (!isCanceller(called) || called?.release === "0.7.0") return null;
-      return `retires the risk gate of ${nameOwn(target, words)}: it keeps gating earlier proposals, but none that is made after a notice of one voting period`;
+      return `retires the risk gate of ${nameOwn(target, words)}: it keeps gating earlier proposals, but none that is made after a notice of at least one voting period`;
     default:
       return null;
   }
