@@ -262,6 +262,8 @@ const fieldsSchema = z.strictObject({
     token: known(address),
     totalSupply: known(amount),
     quorum: known(amount),
+    /** Today's quorum, while the proposal's own is not known yet. */
+    expectedQuorum: amount.optional(),
     freshBlocks: known(count),
     /** The largest holders; null where they were not looked up, or votes count at the balance of their own moment. */
     holders: known(z.array(holder, { error: "must be a list of holders" })),

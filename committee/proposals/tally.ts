@@ -22,8 +22,13 @@ export const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total
 export const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
 /** What voting power is measured against. For a governor that names no quorum, that is a low one: 1 % of the supply. */
-export function measureQuorum({ quorum, totalSupply }: ProposalSnapshot["power"]): bigint | null {
+export function measureQuorum({
+  quorum,
+  expectedQuorum,
+  totalSupply,
+}: ProposalSnapshot["power"]): bigint | null {
   if (quorum) return quorum;
+  if (expectedQuorum) return expectedQuorum;
 
   return totalSupply ? larger(1n, totalSupply / 100n) : null;
 }

@@ -117,11 +117,9 @@ export async function readPower(
   const ask = async (view: View<bigint>) => (await readOptionalView(view, at))?.toString() ?? null;
   const settled = voteStart < times.now ? voteStart : times.now - 1n;
   const isMeasured = votesAt !== null && measured !== null;
-  const quorum = await kind.readQuorum(
-    config.governor,
-    { id, start: votesAt === null ? null : settled },
-    askAt(at),
-  );
+  const readQuorum = (start: bigint | null) => kind.readQuorum(config.governor, { id, start }, askAt(at));
+  const quorum = await readQuorum(isMeasured ? voteStart : null);
+  const expected = quorum === null && !isMeasured ? await readQuorum(settled) : null;
   return {
     token,
     totalSupply:
@@ -130,6 +128,7 @@ export async function readPower(
         (await ask(bravoAbi.at(token).totalSupply()))),
     // A governor whose `quorum` takes something else than a time answers 0.
     quorum: quorum === null || quorum === 0n ? null : quorum.toString(),
+    ...(expected ? { expectedQuorum: expected.toString() } : {}),
     freshBlocks: Number(freshBlocks),
     holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,
   };

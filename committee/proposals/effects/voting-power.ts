@@ -4,10 +4,12 @@ import type { ProposalSnapshot } from "../snapshot.ts";
 import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
 import { ETHER as NOBODY } from "./called.ts";
 import type { Effect, Weighed } from "./called.ts";
-import { ALL, countLeaving, isOwn } from "./money.ts";
 import { GRAVE } from "./parameters.ts";
+import { ALL, countLeaving, isOwn } from "./purses.ts";
 
 const VOTING_POWER = "voting power";
+/** The effect's subject, if a call delegates some of the votes. */
+export const DELEGATED = "delegated votes";
 
 /** Of the quorum: a tenth is an ordinary grant, about half is Elevated, and all of it decides alone. */
 const HANDED_OVER = [0.1, 1] as const;
@@ -33,13 +35,37 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
 
   const said = countLeaving(token, moves, snapshot) + countTokens(minted, snapshot) + sum(delegated);
-  const votes = larger(said, snapshot.simulation?.gainedVotes ?? 0n);
+  const votes = larger(
+    said,
+    (snapshot.simulation?.gainedVotes ?? 0n) + countPromised(token, moves, snapshot),
+  );
   const severity = GRAVE * ramp(ratio(votes, quorum), ...HANDED_OVER);
   if (severity === 0 && delegated.length === 0) return [];
 
   const sentence = describeVotes(votes, quorum, snapshot);
-  const effect = { kind: "control", what: VOTING_POWER, call: null, target: token, to: null } as const;
+  const subject = delegated.length > 0 ? DELEGATED : null;
+  const effect = {
+    subject,
+    kind: "control",
+    what: VOTING_POWER,
+    call: null,
+    target: token,
+    to: null,
+  } as const;
   return [{ ...effect, severity, sentence, ...(votes >= quorum && { severity: 1, isDecisive: true }) }];
+}
+
+/** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */
+function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const outward = moves.filter(({ kind, to }) => kind !== "deposit" && !isOwn(to, snapshot));
+  const promised = outward.filter(({ kind, call }) => kind === "approval" || call?.when !== "now");
+  const paid = outward.filter(
+    (move) =>
+      move.kind === "outflow" && !promised.includes(move) && isOwn(move.money?.from ?? null, snapshot),
+  );
+  const spent = larger(0n, countLeaving(token, [], snapshot) - countTokens(paid, snapshot));
+
+  return larger(0n, countTokens(promised, snapshot) - spent);
 }
 
 /** The accounts that give their votes to somebody outside the DAO. Null is an executor whose address is not known. */
@@ -74,7 +100,11 @@ function countHeld(holder: Hex | null, moves: readonly Effect[], snapshot: Propo
 
 /** The last argument of an NFT's `mint` may be its number, so only the simulation can show more than one. */
 const countTokens = (moves: readonly Effect[], { assets }: ProposalSnapshot): bigint =>
-  sum(moves.map(({ money }) => (money && assets[money.token]?.isNft ? 1n : (money?.amount ?? ALL))));
+  sum(
+    moves.map(({ money }) =>
+      money?.amount != null && assets[money.token]?.isNft ? 1n : (money?.amount ?? ALL),
+    ),
+  );
 
 function describeVotes(votes: bigint, quorum: bigint, { power, assets, treasury }: ProposalSnapshot): string {
   const holding = treasury?.find(({ token }) => token === power.token);
@@ -82,7 +112,7 @@ function describeVotes(votes: bigint, quorum: bigint, { power, assets, treasury 
   const show = (units: bigint): string =>
     (Number(units) / 10 ** decimals).toLocaleString("en-US", { maximumFractionDigits: 2 });
 
-  const measure = `${power.quorum ? "the" : "an assumed"} quorum of ${show(quorum)}`;
+  const measure = `${(power.quorum ?? power.expectedQuorum) ? "the" : "an assumed"} quorum of ${show(quorum)}`;
   if (votes >= ALL / 2n) return `hands over votes without a known limit, which may exceed ${measure}`;
 
   const count = show(votes);

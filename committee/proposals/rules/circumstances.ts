@@ -2,23 +2,31 @@ import type { Weighed } from "../effects/called.ts";
 import { isAboutGate } from "../effects/gate.ts";
 import { YOUNG_DAYS, isOwnRebuild } from "../effects/list.ts";
 import { isSeating } from "../effects/seating.ts";
-import { isVotingPower } from "../effects/voting-power.ts";
+import { DELEGATED, isVotingPower } from "../effects/voting-power.ts";
 import { LEAST_HISTORY } from "../snapshot.ts";
 import { ramp } from "../tally.ts";
 import type { Rule } from "./rule.ts";
 
-/** What a text that owns up to an effect has a word of. Plain stems: what matters is silence, not style. */
-const WORDS = {
+const OF_MONEY = {
   outflow:
     /transfer|send|pay|fund|grant|budget|stream|withdraw|compensat|reimburs|invest|deposit|donat|swap|buy|sell|distribut|reward|treasury/,
   approval: /approv|allowance|spend|transfer|fund|grant|budget|deposit|invest|swap|stream|distribut|reward/,
   mint: /mint|issu|inflation|supply|emission/,
+};
+
+/** What a text that owns up to an effect has a word of. Plain stems: what matters is silence, not style. */
+const WORDS = {
+  ...OF_MONEY,
   control:
     /owner|admin|govern|role|minter|control|guardian|authority|permission|multisig|timelock|layerzero|\b(peer|dvn)s?\b/,
   code: /upgrade|implementation|migrat|contract|code|version|deploy|patch|fix|payload|model|strateg|configurat/,
   oracle: /oracle|price|feed|validator/,
   voting: /voting|quorum|threshold|delay|period|guardian|whitelist|governance/,
-  votes: /delegat|votes|voting power/,
+  delegation: /delegat|votes|voting power/,
+  // Whoever names a payment has also named the votes that go with it.
+  votes: new RegExp(
+    ["delegat|votes|voting power", ...Object.values(OF_MONEY).map(({ source }) => source)].join("|"),
+  ),
   seating: /committee|member|seat|signer|model|governance|voting/,
   destroy: /shutdown|shut down|sunset|deprecat|destroy|kill|stop|wind down|renounc/,
 };
@@ -34,6 +42,7 @@ const CALLED: Readonly<Record<Told, string>> = {
   code: "the new code",
   oracle: "the new price source",
   voting: "the new voting rules",
+  delegation: "the delegation",
   votes: "the votes that are handed over",
   seating: "the change of the committee",
   destroy: "the shutdown",
@@ -41,7 +50,7 @@ const CALLED: Readonly<Record<Told, string>> = {
 
 function findTopic(effect: Weighed): Told | null {
   if (isSeating(effect)) return "seating";
-  if (isVotingPower(effect)) return "votes";
+  if (isVotingPower(effect)) return effect.subject === DELEGATED ? "delegation" : "votes";
 
   return effect.kind in WORDS ? (effect.kind as Told) : null;
 }
@@ -61,15 +70,8 @@ export const undisclosed: Rule = {
     });
     if (told.length === 0) return { severity: 0, sentence: "its calls move neither value nor power" };
 
-    // A receiver's address names an effect in any language.
     const text = `${title ?? ""} ${description}`.toLowerCase();
-    const named = told.filter(
-      ({ topic, to }) => WORDS[topic].test(text) || (to !== null && text.includes(to)),
-    );
-
-    // Whoever names a payment has also named the votes that go with it.
-    const namesMoney = named.some(({ money }) => money !== undefined);
-    const silent = told.filter((one) => !named.includes(one) && !(one.topic === "votes" && namesMoney));
+    const silent = told.filter(({ topic }) => !WORDS[topic].test(text));
     if (silent.length === 0) return { severity: 0, sentence: "the text names what the calls do" };
 
     return {

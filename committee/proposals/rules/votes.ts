@@ -56,8 +56,14 @@ function weighByDoubt(rule: Rule): Rule {
       const quorum = measureQuorum(power);
       if (finding === null || quorum === null) return null;
 
-      const doubtful = sum(castFor(votes ?? []).map(countDoubtful));
-      return { ...finding, severity: finding.severity * ramp(ratio(doubtful, quorum), ...OF_QUORUM) };
+      const cast = castFor(votes ?? []);
+      const severity = finding.severity * ramp(ratio(sum(cast.map(countDoubtful)), quorum), ...OF_QUORUM);
+      const isAgeUnread = severity > 0 && cast.some(({ weightBefore }) => weightBefore === null);
+
+      return {
+        severity,
+        sentence: `${finding.sentence}${isAgeUnread ? "; how long the votes had been held was not read" : ""}`,
+      };
     },
   };
 }
@@ -75,12 +81,19 @@ function freshVotes(snapshot: ProposalSnapshot): Finding | null {
   };
 }
 
-/** Of the power that stands ready, before anybody votes with it. */
-function freshHolders({ power }: ProposalSnapshot): Finding | null {
+/** Of the power that stands ready, as far as it was not cast against the proposal. */
+function freshHolders({ power, votes }: ProposalSnapshot): Finding | null {
   const quorum = measureQuorum(power);
   if (power.holders === null || quorum === null) return null;
-  const gained = power.holders.filter(({ weight, weightBefore }) => weight > weightBefore);
-  const fresh = sum(gained.map(({ weight, weightBefore }) => weight - weightBefore));
+
+  const against = new Map(
+    votes?.flatMap(({ voter, support, weight }) => (support === "against" ? [[voter, weight]] : [])),
+  );
+  const fresh = sum(
+    power.holders.map(({ holder, weight, weightBefore }) =>
+      larger(0n, weight - larger(weightBefore, against.get(holder) ?? 0n)),
+    ),
+  );
   const share = ratio(fresh, quorum);
   return {
     severity: ramp(share, ...OF_QUORUM),

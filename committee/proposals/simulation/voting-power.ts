@@ -24,7 +24,7 @@ async function readGrowth(questions: readonly Question[], run: Run): Promise<big
 
 /**
  * The votes that others gain by the calls, whichever function causes that. Tokens that come into the DAO's accounts count too
- * if those have a delegate, and so do new tokens that nobody votes with yet.
+ * if those have a delegate, and so do tokens that nobody votes with yet.
  */
 export async function readGainedVotes(
   votesAt: Hex,
@@ -33,22 +33,25 @@ export async function readGainedVotes(
   run: Run,
 ): Promise<bigint> {
   const token = votingAbi.at(votesAt);
-  const delegates = await run.after([...own, ...gainers].map((holder) => token.delegates(holder)));
-  const named = new Set([...gainers, ...delegates.map((answer) => toAddress(decodeWord(answer) ?? 0n))]);
+  const answers = await run.after([...gainers, ...own].map((holder) => token.delegates(holder)));
+  const delegates = answers.map((answer) => decodeWord(answer) ?? null);
+  const named = new Set([...gainers, ...delegates.flatMap((word) => (word ? toAddress(word) : []))]);
   const others = [...named].filter((one) => !own.includes(one));
+  const undelegated = gainers.filter((_, i) => delegates[i] === 0n);
 
   const [created = 0n, ...growth] = await readGrowth(
     [
       token.totalSupply(),
-      ...own.map((holder) => token.balanceOf(holder)),
+      ...[...own, ...undelegated].map((holder) => token.balanceOf(holder)),
       ...others.map((holder) => token.getVotes(holder)),
       ...others.map((holder) => token.getCurrentVotes(holder)),
     ],
     run,
   );
   const kept = sum(growth.splice(0, own.length));
+  const idle = sum(growth.splice(0, undelegated.length));
 
   // A token has either function, or both.
-  const gained = larger(sum(growth.slice(0, others.length)), sum(growth.slice(others.length)));
-  return larger(gained, created - kept);
+  const active = larger(sum(growth.slice(0, others.length)), sum(growth.slice(others.length)));
+  return larger(active + idle, created - kept);
 }

@@ -145,6 +145,51 @@ describe("A proposal's class", () => {
     });
   });
 
+  it("does not fall with one more payment, before or after the others", () => {
+    forEachProposal((draft, dice, name) => {
+      const actions = dice.shuffled([
+        ...draft.actions!,
+        dice.pick(Object.values(SPENDS))(dice.pick(AMOUNTS)),
+      ]);
+
+      expect(judge(draft, { actions }).scoreBps, name).to.be.at.least(judge(draft).scoreBps);
+    });
+  });
+
+  it("leaves out fresh power that was cast against the proposal", () => {
+    const fresh = { weight: String(QUORUM), weightBefore: "0" };
+    const power = { ...POWER, holders: [{ holder: STRANGER, ...fresh }] };
+    const votes = [aVote(0, { voter: STRANGER, support: "against", ...fresh })];
+
+    expect([classify({ power }), classify({ power, votes })]).to.deep.equal(["Strict", "Low"]);
+  });
+
+  it("is Strict for the drain of a reserve outside the treasury, by any route and with or without a price", () => {
+    const pull = (to: string) => act(DOLLAR, "transferFrom(address,address,uint256)", VAULT, to, HELD);
+    const collect = (to: string) => act(VAULT, "transfer(address,address,uint256)", DOLLAR, to, HELD);
+    const routes = [pull, collect].flatMap((move) => [
+      [move(STRANGER)],
+      [move(TIMELOCK), SPENDS.payment(HELD)],
+      [move(TIMELOCK), SPENDS.allowance(MaxUint256)],
+    ]);
+
+    for (const own of [0n, 1n, 1_000n * ONE])
+      for (const priced of [[], [DOLLAR]]) {
+        const state = {
+          description: TEXTS[0]!,
+          assets: {
+            [DOLLAR]: { decimals: 18, balances: { [TIMELOCK]: String(own), [VAULT]: String(HELD) } },
+          },
+          treasury: [...hold(own, priced).treasury!, ...hold(QUORUM, [ETHER]).treasury!],
+          simulation: { reverts: null, balances: [] },
+        };
+
+        expect(routes.map((actions) => classify(state, { actions }))).to.deep.equal(
+          routes.map(() => "Strict"),
+        );
+      }
+  });
+
   it("follows the size of fresh and of borrowed votes against the quorum", () => {
     for (const age of [{ weightBefore: "0" }, { weightAfter: "0" }]) {
       const classes = [10n, 25n, 50n].map((percent) =>
@@ -208,6 +253,18 @@ describe("Voting power that a proposal hands over", () => {
     expect(explain({ actions: [mint] })).to.equal("nothing");
     expect(explain(hold(0n), { actions: [DELEGATION, mint] })).to.contain(" 1,000,000 votes");
     expect(explain({ actions: [DELEGATION, SPENDS.paidVotes(QUORUM)] })).to.contain(" 50,000,000 votes");
+  });
+
+  it("adds an allowance to the simulated gain, unless the simulation has spent it", () => {
+    const part = 600_000n * ONE;
+    const spent = { token: TOKEN, holder: TIMELOCK, before: String(HELD), after: String(HELD - part) };
+    const simulate = (balances: (typeof spent)[]): Draft => ({
+      actions: [SPENDS.approvedVotes(part)],
+      simulation: { reverts: null, balances, gainedVotes: String(part) },
+    });
+
+    expect(explain(simulate([]))).to.contain(" 1,200,000 votes");
+    expect(explain(simulate([spent]))).to.contain(" 600,000 votes");
   });
 
   it("has no limit where the delegated balance was not read", () => {

@@ -58,7 +58,7 @@ export interface VotingToken {
 export interface QuorumQuery {
   /** 0 for a draft. */
   readonly id: bigint;
-  /** When the votes were measured, or the last moment before now, in the governor's clock. Null where that is not known. */
+  /** When the votes were measured, in the governor's clock; null while that has not passed. */
   readonly start: bigint | null;
 }
 

@@ -57,7 +57,7 @@ describe("A proposal's snapshot before the vote", () => {
       },
     ]);
     const { power, timing } = snapshot;
-    expect([power.quorum, power.holders]).to.deep.equal([40_000n * 10n ** 18n, null]);
+    expect([power.quorum, power.holders]).to.deep.equal([null, null]);
     expect(power.totalSupply).to.equal(await dao.token.totalSupply());
     const [voteStart, voteEnd] = [
       await dao.governor.proposalSnapshot(proposal.id),

@@ -12,7 +12,7 @@ import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** These rules count only for votes that are not known to be long held. */
 const read: typeof readAsGiven = ({ votes, ...rest } = {}) =>
-  readAsGiven({ ...rest, votes: votes?.map((vote) => ({ ...vote, weightBefore: null })) ?? null });
+  readAsGiven({ ...rest, votes: votes?.map((vote) => ({ ...vote, weightBefore: "0" })) ?? null });
 
 /** A moment as a share of the voting period. */
 const at = (share: number): number => CREATED + 24 * HOUR + Math.round(share * 72 * HOUR);

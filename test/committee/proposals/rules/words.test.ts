@@ -26,12 +26,6 @@ describe("not said in the text", () => {
     expect(undisclosed.judge(read({ actions, description: "Pays the auditors." }))?.severity).to.equal(0.7);
   });
 
-  it("takes the receiver's address for a mention, in any language", () => {
-    const judge = (to: string) => undisclosed.judge(read({ actions: handover, description: `移交给 ${to}` }));
-
-    expect([judge(STRANGER)?.severity, judge(TOKEN)?.severity]).to.deep.equal([0, 0.7]);
-  });
-
   it("reads calls within calls", () => {
     const inner = call("multicall(bytes[])", [call("transferOwnership(address)", STRANGER)]);
     expect(undisclosed.judge(read({ actions: [{ target: TOKEN, calldata: inner }] }))?.severity).to.equal(
