@@ -2,7 +2,57 @@
 import { keccak256 } from "ethers";
 import { fromHex, lowerHex } from "../../../lib/hex.ts";
 import type { Hex } from "../../../lib/hex.ts";
-import type { CastVote, CreatedProposal, GovernorEvent, Position } from "../governor-events.ts";
+
+/** Where an event stands: later ones compare greater. */
+export interface Position {
+  readonly blockNumber: bigint;
+  readonly index: number;
+}
+
+export interface CreatedProposal {
+  readonly id: bigint;
+  readonly proposer: Hex;
+  readonly targets: readonly Hex[];
+  readonly values: readonly bigint[];
+  readonly signatures: readonly string[];
+  readonly calldatas: readonly Hex[];
+  readonly description: string;
+  /** Of the description's bytes, which need not be valid text. */
+  readonly descriptionHash: Hex;
+  /** In the governor's clock. */
+  readonly voteStart: bigint;
+  readonly voteEnd: bigint;
+  readonly at: Position;
+  /** At Venus it chooses the timelock, at Optimism the quorum. */
+  readonly type?: bigint;
+  /** At Optimism: the contract that decides the calls from the votes. The proposal lists none then. */
+  readonly module?: Hex;
+}
+
+export interface CastVote {
+  readonly proposalId: bigint;
+  readonly voter: Hex;
+  /** As the counting module has it: 0 against, 1 for, 2 abstain in the usual one. */
+  readonly support: number;
+  readonly weight: bigint;
+  /** Against, for and abstaining, if the vote's parameters have the form of a fractional vote. */
+  readonly fractions?: readonly bigint[];
+  readonly at: Position;
+}
+
+/** One event of a governor. */
+export interface GovernorEvent {
+  readonly at: Position;
+  readonly proposal?: CreatedProposal;
+  readonly vote?: CastVote;
+  readonly executed?: bigint;
+  /** Set on an event that shows the log to reach back to the governor's creation. */
+  readonly isFirst?: true;
+  /** Set on an event by which a proposer replaces a proposal's calls. */
+  readonly isEdit?: true;
+  /** The first word of an event that is not understood. It may be a proposal's id. */
+  readonly unknown?: bigint;
+}
 
 /** By name. A text comes as its bytes. */
 export type Fields = Readonly<Record<string, unknown>>;

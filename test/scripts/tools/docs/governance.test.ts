@@ -125,7 +125,7 @@ describe("governanceTable", () => {
       "Set a reserve factor: Strict, defeated, 5,000 votes short",
       "Hand over control: Strict, defeated, 15,000 votes short",
       "Donate the treasury: Strict, defeated, 8,500 votes short",
-      "Invest in a vault: Elevated, executed after 215 h",
+      "Invest in a vault: Strict, defeated, 11,800 votes short",
     ]);
   });
 });
