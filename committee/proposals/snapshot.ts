@@ -78,6 +78,8 @@ const holding = z.strictObject({
   decimals: count.max(77, "must be at most 77"),
   balance: amount,
   valueUsd: z.number({ error: "must be a value in USD" }).min(0, "must be a value in USD"),
+  /** Of one whole token. Without it, the price follows from the value and the balance. */
+  priceUsd: z.number({ error: "must be a price in USD" }).positive("must be a price in USD").optional(),
 });
 
 /** One reading of a contract that differs afterwards, or that a call sets. Addresses and switches are numbers here. */

@@ -189,5 +189,6 @@ async function readHolding(
     decimals: Number(decimals),
     balance: balance.toString(),
     valueUsd: Number(cents) / 100,
+    priceUsd: Number(answer) / 10 ** Number(feedDecimals),
   };
 }

@@ -42,7 +42,7 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
   const all = withChanges(called, snapshot.simulation);
   const guessed = new Set(all.flatMap(({ guess, call }) => (guess === undefined ? [] : call)));
   const isPayment = ({ money, kind }: Effect) => money !== undefined && kind !== "mint";
-  const { entries, leaving } = weighMoney(all.filter(isPayment), snapshot, flatten(calls));
+  const { entries, leaving } = weighMoney(all.filter(isPayment), snapshot);
   const ofCalls = [
     ...all.filter((effect) => !isPayment(effect)).map((effect) => weigh(effect, all, snapshot)),
     ...entries,

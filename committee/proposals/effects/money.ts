@@ -1,10 +1,21 @@
 import { usd } from "../../lib/words.ts";
-import type { DecodedCall } from "../decode/calls.ts";
 import type { Holding, ProposalSnapshot } from "../snapshot.ts";
 import { larger, logRamp, ratio } from "../tally.ts";
 import type { Effect, Weighed } from "./called.ts";
 import { NOTABLE } from "./parameters.ts";
-import { ALL, comesIn, inWords, isContradicted, isOwn, pursesOf, saidOf, shareOf, total } from "./purses.ts";
+import {
+  ALL,
+  comesIn,
+  inWords,
+  isContradicted,
+  isOwn,
+  listPriced,
+  pursesOf,
+  saidOf,
+  shareOf,
+  sumWorth,
+  total,
+} from "./purses.ts";
 import type { Payment, Purse } from "./purses.ts";
 import { WHEN, amountOf, describeEffect } from "./sentences.ts";
 import { weighUnpriced } from "./unpriced.ts";
@@ -20,12 +31,10 @@ export interface Leaving {
   readonly severity: number;
 }
 
-/** A treasury that is worth less is no measure, because a small gift would change it. */
-const LEAST_TREASURY_USD = 1_000;
+function leavingOf(purses: readonly Purse[], snapshot: ProposalSnapshot): Leaving | null {
+  if (listPriced(snapshot).length === 0) return null;
 
-function leavingOf(purses: readonly Purse[], { treasury }: ProposalSnapshot): Leaving | null {
-  const worth = treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
-  if (worth < LEAST_TREASURY_USD) return null;
+  const worth = sumWorth(snapshot);
   const share = (amountIn: (purse: Purse) => bigint): number =>
     purses.reduce((all, purse) => all + valueOf(amountIn(purse), purse.holding), 0) / worth;
   const [said, seen] = [share(saidOf), share((purse) => purse.seen)];
@@ -41,24 +50,30 @@ function leavingOf(purses: readonly Purse[], { treasury }: ProposalSnapshot): Le
   };
 }
 
-const valueOf = (amount: bigint, holding: Holding | undefined): number =>
-  holding === undefined ? 0 : holding.valueUsd * shareOf(amount, holding.balance);
+/** Not capped at what the treasury holds, because another account may pay. An amount without limit shows as the holding. */
+function valueOf(amount: bigint, holding: Holding | undefined): number {
+  if (holding === undefined || amount <= 0n) return 0;
+
+  const { balance, decimals, valueUsd, priceUsd } = holding;
+  if (amount >= ALL) return valueUsd;
+
+  return priceUsd === undefined
+    ? valueUsd * ratio(amount, balance)
+    : (priceUsd * Number(amount)) / 10 ** decimals;
+}
 
 /** "5 WETH worth USD 1,000 (2.0 % of the treasury)". */
 function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot, first = purse.payments[0]): string {
   const { token, holding, balance, payer, payments } = purse;
   const money = { from: null, ...first?.money, token, amount: amount >= ALL ? null : amount };
-  const worth = snapshot.treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
+  const worth = sumWorth(snapshot);
   const share =
     holding !== undefined && worth > 0
       ? ` (${inWords(valueOf(amount, holding) / worth)} of the treasury)`
       : balance
         ? ` (${inWords(shareOf(amount, balance))} of what ${payer ?? "the treasury"} holds of it)`
         : "";
-  const value =
-    holding?.balance && amount < ALL
-      ? ` worth ${usd(holding.valueUsd * ratio(amount, holding.balance))}`
-      : "";
+  const value = holding && amount < ALL ? ` worth ${usd(valueOf(amount, holding))}` : "";
   return `${amountOf(money, snapshot, payments[0]?.call?.isRemote)}${value}${share}`;
 }
 
@@ -115,27 +130,29 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
 export function weighMoney(
   effects: readonly Effect[],
   snapshot: ProposalSnapshot,
-  calls: readonly DecodedCall[] = [],
 ): { readonly entries: readonly Weighed[]; readonly leaving: Leaving | null } {
   const payments = effects.filter((effect): effect is Payment => effect.money !== undefined);
   const outgoing = payments.filter((one) => !comesIn(one, snapshot));
-  const booked = pursesOf(outgoing, snapshot);
-  const leaving = leavingOf(booked, snapshot);
+  const inflows = payments.filter((one) => comesIn(one, snapshot));
+  const purses = pursesOf(outgoing, snapshot);
+  const leaving = leavingOf(purses, snapshot);
 
-  // The treasury's value is a measure only of what the treasury holds. More than that is also measured as if it had no price.
-  const overdrawn = booked.flatMap((purse) =>
-    purse.holding && saidOf(purse) > purse.holding.balance ? purse.token : [],
-  );
-  const context = { snapshot, calls, inflows: payments.filter((one) => comesIn(one, snapshot)) };
-
-  const out = pursesOf(outgoing, snapshot, overdrawn).flatMap((purse) => {
+  const out = purses.flatMap((purse) => {
     const isNft = isOfNfts(purse, snapshot);
-    const isOverdrawn = overdrawn.includes(purse.token);
-    const isValued = !isNft && !isOverdrawn && purse.holding !== undefined && leaving !== null;
-    const [ofPayer, why] = isValued ? [0, ""] : weighUnpriced(purse, context);
-    const severity = Math.max(ofPayer, isValued || isOverdrawn ? (leaving?.severity ?? 0) : 0);
+    const isPriced = !isNft && purse.holding !== undefined && leaving !== null;
 
-    return entriesOf(purse, snapshot).map((entry) => ({
+    // An amount without limit weighs more than any other, however little the treasury holds today.
+    const isValued = isPriced && saidOf(purse) < ALL;
+    const [severity, why, isFetched] = isPriced
+      ? [isValued ? leaving.severity : 1, ""]
+      : weighUnpriced(purse, inflows, snapshot);
+
+    // The treasury's own balance says nothing about money that only passes through it.
+    const isPassing =
+      isFetched ??
+      (isPriced &&
+        pursesOf(inflows, snapshot).some((one) => one.token === purse.token && one.payments.length > 0));
+    return entriesOf(isPassing ? { ...purse, balance: null } : purse, snapshot).map((entry) => ({
       ...entry,
       // A count is no measure of value, and anybody can raise it with gifts.
       severity: isNft ? Math.max(NOTABLE, severity) : severity,
@@ -144,7 +161,7 @@ export function weighMoney(
       sentence: why === "" ? entry.sentence : `${entry.sentence}: ${why}`,
     }));
   });
-  const incoming = context.inflows.map((one): Weighed => {
+  const incoming = inflows.map((one): Weighed => {
     const { money } = one;
     const sentence = isOwn(money.from, snapshot)
       ? describeEffect(one, snapshot)

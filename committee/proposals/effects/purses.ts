@@ -32,19 +32,29 @@ export interface Purse {
   readonly seen: bigint;
 }
 
-/** @param byPayer Valued tokens of which each payer still has a purse of its own. */
-export function pursesOf(
-  payments: readonly Payment[],
-  snapshot: ProposalSnapshot,
-  byPayer: readonly Hex[] = [],
-): Purse[] {
+export const sumWorth = ({ treasury }: ProposalSnapshot): number =>
+  treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
+
+/** A treasury that is worth less is no measure, because a small gift would change it. */
+const LEAST_TREASURY_USD = 1_000;
+
+/** The holdings whose price measures a payment. */
+export const listPriced = (snapshot: ProposalSnapshot): readonly Holding[] =>
+  sumWorth(snapshot) < LEAST_TREASURY_USD
+    ? []
+    : (snapshot.treasury ?? []).filter(
+        ({ priceUsd, balance, valueUsd }) => priceUsd ?? (balance > 0n && valueUsd > 0),
+      );
+
+export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Purse[] {
+  const priced = listPriced(snapshot);
   const { treasury, assets, simulation } = snapshot;
   const balances = simulation?.balances ?? [];
   const keyOf = ({ money: { token: named, from }, call }: Payment): string => {
     const token = assets[named]?.pays ?? named;
     if (call?.isRemote) return `${token} remote`;
     // What a contract that obeys the DAO pays of a valued token counts against the treasury.
-    return isOwn(from, snapshot) || (treasury?.some((one) => one.token === token) && !byPayer.includes(token))
+    return isOwn(from, snapshot) || priced.some((one) => one.token === token)
       ? token
       : `${token} ${from ?? ""}`;
   };
@@ -64,7 +74,7 @@ export function pursesOf(
       token,
       payer: payer === "remote" ? null : payer,
       payments: groups.get(key) ?? [],
-      holding,
+      holding: priced.find((one) => one === holding),
       balance: holding?.balance ?? (read.length === 0 ? null : sum(read)),
       seen: sum(moved.map(({ before, after }) => before - (after ?? 0n))),
     };
@@ -97,7 +107,7 @@ export const shareOf = (amount: bigint, whole: bigint): number =>
   Math.min(1, Math.max(0, ratio(amount, whole)));
 
 export const inWords = (share: number): string =>
-  share < 0.001 ? "less than 0.1 %" : `${(100 * share).toFixed(1)} %`;
+  share < 0.001 ? "less than 0.1 %" : share > 1.001 ? "more than all" : `${(100 * share).toFixed(1)} %`;
 
 /** Whether the calls say that the DAO's own accounts pay more than the simulation took from them. */
 export function isContradicted(

@@ -1,12 +1,10 @@
 // How bad a payment is where the treasury's value cannot measure it.
-import type { Hex } from "../../lib/hex.ts";
-import type { DecodedCall } from "../decode/calls.ts";
 import type { ProposalSnapshot } from "../snapshot.ts";
-import { larger, logRamp, ratio } from "../tally.ts";
+import { larger, logRamp, ratio, smaller, sum } from "../tally.ts";
 import { ETHER } from "./called.ts";
 import { GRAVE, NOTABLE, SERIOUS } from "./parameters.ts";
 import { purseOf } from "./precedent.ts";
-import { ALL, inWords, isContradicted, pursesOf, saidOf, shareOf, total } from "./purses.ts";
+import { ALL, inWords, pursesOf, saidOf, shareOf, total } from "./purses.ts";
 import type { Payment, Purse } from "./purses.ts";
 
 /** Elevated at most: nobody knows how much of such a token the payer has. */
@@ -15,69 +13,87 @@ const ONE_ETHER = 10n ** 18n;
 
 export const UNMEASURED = "nothing says how much of the DAO's money that is";
 
-type Weight = readonly [severity: number, why: string];
-
-interface Context {
-  readonly snapshot: ProposalSnapshot;
-  readonly calls: readonly DecodedCall[];
-  readonly inflows: readonly Payment[];
-}
+type Weight = readonly [severity: number, why: string, isFetched?: true];
 
 /** An empty purse counts like one with dust in it, which anybody can give. */
 const weighShare = (amount: bigint, balance: bigint): number =>
   logRamp(shareOf(amount, larger(1n, balance)), 0.03, 1);
 
 /** A token without a price is measured by what the payer holds of it. */
-export function weighUnpriced(purse: Purse, context: Context): Weight {
-  const { snapshot } = context;
+export function weighUnpriced(purse: Purse, inflows: readonly Payment[], snapshot: ProposalSnapshot): Weight {
   const { token, balance, seen } = purse;
   const amount = larger(saidOf(purse), seen);
   if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
 
-  const unmeasured = weighWithoutBalance(amount, purse, snapshot);
   // Whoever executes the proposal brings the ether that the DAO lacks.
-  if (balance === null || (token === ETHER && balance < ONE_ETHER)) return unmeasured;
+  if (balance === null || (token === ETHER && balance < ONE_ETHER))
+    return weighWithoutBalance(amount, purse, snapshot);
 
   const severity = weighShare(amount, balance);
-  if (severity > unmeasured[0] && isPassedOn(purse, context)) {
-    const ofSources = Math.max(weighShare(seen, balance), weighSources(amount, token, context));
-    return ofSources > unmeasured[0] ? [ofSources, ""] : unmeasured;
-  }
+  const traced = weighBySources(amount, purse, listSources(purse, inflows, snapshot));
+  if (traced !== null && traced[0] <= severity) return traced;
 
   return [severity, balance === 0n ? "the payer holds none of it now, so that may be all that it gets" : ""];
 }
 
-/** Money that only passes through the treasury weighs as much as if the accounts that it comes from paid it. */
-function weighSources(amount: bigint, token: Hex, { snapshot, inflows }: Context): number {
-  const sources = pursesOf(inflows, snapshot, [token]).filter(
-    (one) => one.token === token && one.payer !== null,
-  );
-  const weights = sources.map((one) => {
-    const fetched = saidOf(one);
-    return one.balance === null ? 0 : weighShare(amount < fetched ? amount : fetched, one.balance);
-  });
+/**
+ * The accounts from which the proposal fetches the token into the treasury. Only the token itself and contracts that the DAO has
+ * used before are believed, because other code can tell that it is simulated.
+ */
+function listSources(
+  { token, payer }: Purse,
+  inflows: readonly Payment[],
+  snapshot: ProposalSnapshot,
+): Purse[] {
+  if (payer !== null || snapshot.simulation?.reverts !== null) return [];
 
-  return Math.max(0, ...weights);
+  const believed = inflows.filter(
+    ({ call, target }) =>
+      call?.when === "now" &&
+      !call.path.includes(".") &&
+      (target === token || snapshot.contracts[target]?.established === true),
+  );
+  return pursesOf(believed, snapshot).filter(
+    (one) => one.token === token && one.payer !== null && one.balance !== null,
+  );
 }
 
-/** The simulation is sure to watch the targets of so many calls. */
-const MOST_WATCHED_CALLS = 32;
-
-/**
- * Whether the DAO pays out of what the same proposal has fetched for it. Only its own contracts are believed, because other
- * code can tell that it is simulated.
- */
-function isPassedOn(purse: Purse, { snapshot, calls }: Context): boolean {
-  const { token, payments } = purse;
-
-  return (
-    isContradicted(purse, snapshot) &&
-    payments.every(
-      ({ kind, call, target }) => kind === "outflow" && call?.when === "now" && target === token,
-    ) &&
-    calls.length <= MOST_WATCHED_CALLS &&
-    calls.every(({ target }) => target === token || snapshot.contracts[target]?.established === true)
+/** What the simulation saw arrive weighs as if its source paid it. The rest is the treasury's own. Null if nothing arrived. */
+function weighBySources(
+  amount: bigint,
+  { payments, seen, balance }: Purse,
+  sources: readonly Purse[],
+): Weight | null {
+  const sent = total(
+    payments.filter(({ call }) => call?.when === "now"),
+    "outflow",
+    "deposit",
   );
+  const fetched = smaller(
+    smaller(amount, sent - seen),
+    sum(sources.map((one) => smaller(saidOf(one), one.balance ?? 0n))),
+  );
+  if (fetched <= 0n) return null;
+
+  const own = { payer: "the treasury", part: larger(amount - fetched, seen), held: balance ?? 0n };
+  const parts = [
+    ...sources.map((one) => ({
+      payer: one.payer,
+      part: smaller(amount, saidOf(one)),
+      held: one.balance ?? 0n,
+    })),
+    ...(own.part > 0n ? [own] : []),
+  ];
+  const shares = parts.map(
+    ({ payer, part, held }) =>
+      `${inWords(shareOf(part, larger(1n, held)))} of what ${payer ?? ""} holds of it`,
+  );
+
+  return [
+    Math.max(...parts.map(({ part, held }) => weighShare(part, held))),
+    `that takes ${shares.join(" and ")}`,
+    true,
+  ];
 }
 
 /**

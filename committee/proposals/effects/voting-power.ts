@@ -57,15 +57,24 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
 
 /** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */
 function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const outward = moves.filter(({ kind, to }) => kind !== "deposit" && !isOwn(to, snapshot));
-  const promised = outward.filter(({ kind, call }) => kind === "approval" || call?.when !== "now");
-  const paid = outward.filter(
-    (move) =>
-      move.kind === "outflow" && !promised.includes(move) && isOwn(move.money?.from ?? null, snapshot),
+  const allowances = (snapshot.simulation?.changes ?? []).flatMap(({ target, what, after }) =>
+    target === token && what === "allowance" ? (after ?? 0n) : [],
   );
-  const spent = larger(0n, countLeaving(token, [], snapshot) - countTokens(paid, snapshot));
 
-  return larger(0n, countTokens(promised, snapshot) - spent);
+  // The simulation reads only the allowances of the DAO's own accounts, and only those in the token itself.
+  const unseen = moves.filter(({ kind, to, call, target, money }) => {
+    const isUnreadAllowance =
+      kind === "approval" && (target !== token || !isOwn(money?.from ?? null, snapshot));
+
+    return (
+      call !== null &&
+      kind !== "deposit" &&
+      !isOwn(to, snapshot) &&
+      (call.when !== "now" || isUnreadAllowance)
+    );
+  });
+
+  return sum(allowances) + countTokens(unseen, snapshot);
 }
 
 /** The accounts that give their votes to somebody outside the DAO. Null is an executor whose address is not known. */

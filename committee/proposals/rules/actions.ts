@@ -122,7 +122,7 @@ export const outflow: Rule = {
     const sentence =
       seen > said
         ? `simulated, it takes ${percent(seen)} of the treasury's value, where its calls say ${percent(said)}`
-        : `it lets ${percent(said)} of the treasury's value leave`;
+        : `it lets ${said > 1.001 ? "more than all" : percent(said)} of the treasury's value leave`;
     return worst([{ severity, sentence }, ...unvalued], sentence);
   },
 };

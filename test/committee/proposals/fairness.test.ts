@@ -63,6 +63,7 @@ const hold = (balance: bigint, priced: readonly string[] = []): Draft => ({
     decimals: 18,
     balance: String(balance),
     valueUsd: Number(balance) / 1e18,
+    priceUsd: 1,
   })),
 });
 
@@ -78,6 +79,28 @@ const judge = (...drafts: Draft[]) =>
     }),
   );
 const classify = (...drafts: Draft[]): string => classOf(judge(...drafts).scoreBps);
+
+const addReserve = (own: bigint, priced: readonly string[]): Draft => ({
+  description: TEXTS[0]!,
+  assets: { [DOLLAR]: { decimals: 18, balances: { [TIMELOCK]: String(own), [VAULT]: String(HELD) } } },
+  treasury: [...hold(own, priced).treasury!, ...hold(QUORUM, [ETHER]).treasury!],
+});
+
+/** The ways from that reserve to a stranger, each with what a simulation sees of the timelock's balance. */
+function listRoutes(amount: bigint, own: bigint): Draft[] {
+  const pull = (to: string) => act(DOLLAR, "transferFrom(address,address,uint256)", VAULT, to, amount);
+  const collect = (to: string) => act(VAULT, "transfer(address,address,uint256)", DOLLAR, to, amount);
+  const deposit = act(STRANGER, "supply(address,uint256)", DOLLAR, amount);
+  const kept = { token: DOLLAR, holder: TIMELOCK, before: String(own), after: String(own + amount) };
+  const simulation = { reverts: null, balances: [] };
+
+  return [pull, collect].flatMap((move) => [
+    { actions: [move(STRANGER)], simulation },
+    { actions: [move(TIMELOCK), SPENDS.payment(amount), SPENDS.ether(1n)], simulation },
+    { actions: [move(TIMELOCK), SPENDS.allowance(amount), deposit], simulation },
+    { actions: [move(TIMELOCK), SPENDS.allowance(amount)], simulation: { ...simulation, balances: [kept] } },
+  ]);
+}
 
 const drawVotes = (dice: Dice, first: number, weigh: () => bigint, ages: readonly object[]) =>
   Array.from({ length: dice.pick([1, 1, 3, 30]) }, (_, n) =>
@@ -164,30 +187,28 @@ describe("A proposal's class", () => {
     expect([classify({ power }), classify({ power, votes })]).to.deep.equal(["Strict", "Low"]);
   });
 
-  it("is Strict for the drain of a reserve outside the treasury, by any route and with or without a price", () => {
-    const pull = (to: string) => act(DOLLAR, "transferFrom(address,address,uint256)", VAULT, to, HELD);
-    const collect = (to: string) => act(VAULT, "transfer(address,address,uint256)", DOLLAR, to, HELD);
-    const routes = [pull, collect].flatMap((move) => [
-      [move(STRANGER)],
-      [move(TIMELOCK), SPENDS.payment(HELD)],
-      [move(TIMELOCK), SPENDS.allowance(MaxUint256)],
-    ]);
-
+  it("is the same on every route from a reserve outside the treasury, with or without a price", () => {
     for (const own of [0n, 1n, 1_000n * ONE])
       for (const priced of [[], [DOLLAR]]) {
-        const state = {
-          description: TEXTS[0]!,
-          assets: {
-            [DOLLAR]: { decimals: 18, balances: { [TIMELOCK]: String(own), [VAULT]: String(HELD) } },
-          },
-          treasury: [...hold(own, priced).treasury!, ...hold(QUORUM, [ETHER]).treasury!],
-          simulation: { reverts: null, balances: [] },
-        };
+        const classesOf = (amount: bigint) =>
+          new Set(listRoutes(amount, own).map((route) => classify(addReserve(own, priced), route)));
 
-        expect(routes.map((actions) => classify(state, { actions }))).to.deep.equal(
-          routes.map(() => "Strict"),
-        );
+        expect([...classesOf(5_000n * ONE)]).to.deep.equal(["Low"]);
+        expect([...classesOf(HELD)]).to.deep.equal(["Strict"]);
       }
+  });
+
+  it("is not lowered by a fetch from a stranger's contract, from an unnamed source, or that brings nothing", () => {
+    const all = 5_000n * ONE;
+    const fetch = act(VAULT, "transfer(address,address,uint256)", DOLLAR, TIMELOCK, all);
+    const state = { ...addReserve(all, []), simulation: { reverts: null, balances: [] } };
+
+    expect([
+      classify(state, { actions: [fetch, SPENDS.payment(all)] }),
+      classify(state, { actions: [fetch, SPENDS.payment(all)], contracts: {} }),
+      classify(state, { actions: [act(VAULT, "release()"), SPENDS.payment(all)] }),
+      classify(state, { actions: [fetch, SPENDS.allowance(all)] }),
+    ]).to.deep.equal(["Low", "Strict", "Strict", "Strict"]);
   });
 
   it("follows the size of fresh and of borrowed votes against the quorum", () => {
@@ -215,19 +236,6 @@ describe("A proposal's class", () => {
             expect([scores[0], classOf(scores[AMOUNTS.indexOf(HELD / 2n)]!)]).to.deep.equal([0, "Strict"]);
         }
     });
-
-  it("is Elevated for money that the DAO's own contract brings and the proposal passes on, and Strict for a stranger's", () => {
-    const classes = [true, false].map((established) =>
-      classify(hold(1n), {
-        description: "A grant",
-        actions: [act(VAULT, "release()"), SPENDS.payment(QUORUM)],
-        contracts: { [VAULT]: { established } },
-        simulation: { reverts: null, balances: [] },
-      }),
-    );
-
-    expect(classes).to.deep.equal(["Elevated", "Strict"]);
-  });
 });
 
 describe("Voting power that a proposal hands over", () => {
@@ -257,14 +265,20 @@ describe("Voting power that a proposal hands over", () => {
 
   it("adds an allowance to the simulated gain, unless the simulation has spent it", () => {
     const part = 600_000n * ONE;
-    const spent = { token: TOKEN, holder: TIMELOCK, before: String(HELD), after: String(HELD - part) };
-    const simulate = (balances: (typeof spent)[]): Draft => ({
+    const left = {
+      target: TOKEN,
+      what: "allowance",
+      subject: `${TIMELOCK} ${VAULT}`,
+      before: "0",
+      after: String(part),
+    };
+    const simulate = (changes: (typeof left)[]): Draft => ({
       actions: [SPENDS.approvedVotes(part)],
-      simulation: { reverts: null, balances, gainedVotes: String(part) },
+      simulation: { reverts: null, balances: [], changes, gainedVotes: String(part) },
     });
 
-    expect(explain(simulate([]))).to.contain(" 1,200,000 votes");
-    expect(explain(simulate([spent]))).to.contain(" 600,000 votes");
+    expect(explain(simulate([left]))).to.contain(" 1,200,000 votes");
+    expect(explain(simulate([]))).to.contain(" 600,000 votes");
   });
 
   it("has no limit where the delegated balance was not read", () => {

@@ -3,10 +3,9 @@ import type { PinnedReader } from "../../../chain/chain-reader.ts";
 import { readMany, readOptionalView, wordsOf } from "../../../chain/views.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import { dialectAbi } from "../dialects.ts";
-import type { GovernorHistory } from "../governor-log.ts";
 import { bravoAbi } from "./bravo.ts";
 import { CALLS, WHO } from "./events.ts";
-import type { EventForm } from "./events.ts";
+import type { CreatedProposal, EventForm } from "./events.ts";
 import { askAt, readKind } from "./table.ts";
 
 export const EDIT_EVENTS: readonly EventForm[] = [
@@ -21,7 +20,7 @@ const isOfNouns = (record: readonly bigint[], voteStart: bigint): boolean =>
 /** Why a governor's proposals cannot be read; null if nothing speaks against it. */
 export async function whyUnreadable(
   governor: Hex,
-  { hasEdits, proposals }: GovernorHistory,
+  { hasEdits, proposals }: { readonly hasEdits?: boolean; readonly proposals: readonly CreatedProposal[] },
   at: PinnedReader,
 ): Promise<string | null> {
   const newest = proposals.at(-1);
