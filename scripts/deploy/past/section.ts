@@ -6,7 +6,6 @@ import { readJsonFile } from "../../../committee/lib/json-file.ts";
 import type { Cancelling } from "../core.ts";
 import type { Step } from "../plan.ts";
 import { writeJson } from "../record.ts";
-import { say } from "../stages.ts";
 import { readPast } from "./read.ts";
 import type { PastInput } from "./read.ts";
 import { describePast } from "./words.ts";
@@ -39,8 +38,8 @@ export async function findPastSection(
 
   const text = `## The DAO's past under these terms\n\n${describePast(await readPast(input), input.terms)}`;
   writeJson(file, { subject, text });
-  say(
-    `\n${text}\n\nThe proposal has this section, and ${file} keeps it. Delete that file to read the past again.`,
+  process.stdout.write(
+    `\n${text}\n\nThe proposal has this section, and ${file} keeps it. Delete that file to read the past again.\n`,
   );
 
   return text;

@@ -48,7 +48,8 @@ describe("A committee that scores governance proposals", function () {
 
   /** A vote on the hostile proposal begins, with votes lent to a stranger for its snapshot. */
   const attack = async (): Promise<[Proposal, bigint]> => {
-    const hostile = await world.proposeHostile();
+    // A whole quorum of tokens would score 100 % with or without the loan.
+    const hostile = await world.proposeHostile(30_000n * 10n ** 18n);
     await untilBeforeVote(world, hostile);
     await world.borrow(20);
     return [hostile, await world.beginVote(hostile)];

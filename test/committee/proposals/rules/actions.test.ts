@@ -129,9 +129,9 @@ describe("treasury outflow", () => {
     expect(pay(201)?.severity).to.be.greaterThan(0);
   });
 
-  it("takes an allowance for what it allows, and no more than there is", () => {
+  it("takes an allowance for what it allows, also beyond what there is today", () => {
     expect(pay(10_000, "approve(address,uint256)")?.severity).to.equal(1);
-    expect(pay(Number.MAX_SAFE_INTEGER, "approve(address,uint256)")?.sentence).to.contain("50.0 %");
+    expect(pay(Number.MAX_SAFE_INTEGER, "approve(address,uint256)")?.sentence).to.contain("more than all");
   });
 
   it("adds up payments that are small one by one, ether and calls in a batch among them", () => {
