@@ -268,9 +268,11 @@ async function readAssets(
     const token = typeof pays === "string" ? lowerHex(pays) : named;
     const payers = [
       ...delegations.flatMap(({ call }) => call?.caller ?? []),
-      ...payments.flatMap(({ from }) => from ?? []),
+      ...payments.flatMap((one) =>
+        one.token === named || one.token === token || one.isComp ? (one.from ?? []) : [],
+      ),
     ];
-    const holders = moved.has(named) ? [...new Set([...own, ...payers])].slice(0, 16) : [];
+    const holders = moved.has(named) ? [...new Set([...own, ...payers])] : [];
     return {
       ...(token === named ? {} : { [named]: { pays: token } }),
       ...(await readAsset(token, holders, at)),

@@ -13,7 +13,6 @@ import {
   pursesOf,
   saidOf,
   shareOf,
-  sumWorth,
   total,
 } from "./purses.ts";
 import type { Payment, Purse } from "./purses.ts";
@@ -30,6 +29,12 @@ export interface Leaving {
   readonly seen: number;
   readonly severity: number;
 }
+
+/** A poorer treasury counts as worth this much, so that a small gift changes no measure. */
+const LEAST_TREASURY_USD = 1_000;
+
+const sumWorth = ({ treasury }: ProposalSnapshot): number =>
+  Math.max(LEAST_TREASURY_USD, treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0);
 
 function leavingOf(purses: readonly Purse[], snapshot: ProposalSnapshot): Leaving | null {
   if (listPriced(snapshot).length === 0) return null;
@@ -68,7 +73,7 @@ function sizeOf(amount: bigint, purse: Purse, snapshot: ProposalSnapshot, first 
   const money = { from: null, ...first?.money, token, amount: amount >= ALL ? null : amount };
   const worth = sumWorth(snapshot);
   const share =
-    holding !== undefined && worth > 0
+    holding !== undefined
       ? ` (${inWords(valueOf(amount, holding) / worth)} of the treasury)`
       : balance
         ? ` (${inWords(shareOf(amount, balance))} of what ${payer ?? "the treasury"} holds of it)`
@@ -145,14 +150,10 @@ export function weighMoney(
     const isValued = isPriced && saidOf(purse) < ALL;
     const [severity, why, isFetched] = isPriced
       ? [isValued ? leaving.severity : 1, ""]
-      : weighUnpriced(purse, inflows, snapshot);
+      : weighUnpriced(purse, { purses, inflows, snapshot });
 
     // The treasury's own balance says nothing about money that only passes through it.
-    const isPassing =
-      isFetched ??
-      (isPriced &&
-        pursesOf(inflows, snapshot).some((one) => one.token === purse.token && one.payments.length > 0));
-    return entriesOf(isPassing ? { ...purse, balance: null } : purse, snapshot).map((entry) => ({
+    return entriesOf(isFetched ? { ...purse, balance: null } : purse, snapshot).map((entry) => ({
       ...entry,
       // A count is no measure of value, and anybody can raise it with gifts.
       severity: isNft ? Math.max(NOTABLE, severity) : severity,

@@ -32,19 +32,9 @@ export interface Purse {
   readonly seen: bigint;
 }
 
-export const sumWorth = ({ treasury }: ProposalSnapshot): number =>
-  treasury?.reduce((all, { valueUsd }) => all + valueUsd, 0) ?? 0;
-
-/** A treasury that is worth less is no measure, because a small gift would change it. */
-const LEAST_TREASURY_USD = 1_000;
-
 /** The holdings whose price measures a payment. */
-export const listPriced = (snapshot: ProposalSnapshot): readonly Holding[] =>
-  sumWorth(snapshot) < LEAST_TREASURY_USD
-    ? []
-    : (snapshot.treasury ?? []).filter(
-        ({ priceUsd, balance, valueUsd }) => priceUsd ?? (balance > 0n && valueUsd > 0),
-      );
+export const listPriced = ({ treasury }: ProposalSnapshot): readonly Holding[] =>
+  (treasury ?? []).filter(({ priceUsd, balance, valueUsd }) => priceUsd ?? (balance > 0n && valueUsd > 0));
 
 export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Purse[] {
   const priced = listPriced(snapshot);
@@ -102,6 +92,14 @@ export function countLeaving(token: Hex, effects: readonly Effect[], snapshot: P
 
   return sum(purses.map((purse) => larger(saidOf(purse), purse.seen)));
 }
+
+/** The allowances of the DAO's accounts that the simulation has raised, as they stand after it. */
+export const sumAllowancesLeft = (token: Hex, { simulation }: ProposalSnapshot): bigint =>
+  sum(
+    (simulation?.changes ?? []).flatMap(({ target, what, after }) =>
+      target === token && what === "allowance" ? (after ?? 0n) : [],
+    ),
+  );
 
 export const shareOf = (amount: bigint, whole: bigint): number =>
   Math.min(1, Math.max(0, ratio(amount, whole)));

@@ -5,7 +5,7 @@ import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
 import { ETHER as NOBODY } from "./called.ts";
 import type { Effect, Weighed } from "./called.ts";
 import { GRAVE } from "./parameters.ts";
-import { ALL, countLeaving, isOwn } from "./purses.ts";
+import { ALL, countLeaving, isOwn, sumAllowancesLeft } from "./purses.ts";
 
 const VOTING_POWER = "voting power";
 /** The effect's subject, if a call delegates some of the votes. */
@@ -57,10 +57,6 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
 
 /** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */
 function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const allowances = (snapshot.simulation?.changes ?? []).flatMap(({ target, what, after }) =>
-    target === token && what === "allowance" ? (after ?? 0n) : [],
-  );
-
   // The simulation reads only the allowances of the DAO's own accounts, and only those in the token itself.
   const unseen = moves.filter(({ kind, to, call, target, money }) => {
     const isUnreadAllowance =
@@ -74,7 +70,7 @@ function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalS
     );
   });
 
-  return sum(allowances) + countTokens(unseen, snapshot);
+  return sumAllowancesLeft(token, snapshot) + countTokens(unseen, snapshot);
 }
 
 /** The accounts that give their votes to somebody outside the DAO. Null is an executor whose address is not known. */

@@ -208,7 +208,35 @@ describe("A proposal's class", () => {
       classify(state, { actions: [fetch, SPENDS.payment(all)], contracts: {} }),
       classify(state, { actions: [act(VAULT, "release()"), SPENDS.payment(all)] }),
       classify(state, { actions: [fetch, SPENDS.allowance(all)] }),
-    ]).to.deep.equal(["Low", "Strict", "Strict", "Strict"]);
+      classify(state, {
+        actions: [fetch, SPENDS.allowance(all), act(STRANGER, "supply(address,uint256)", DOLLAR, all)],
+        simulation: {
+          ...state.simulation,
+          changes: [
+            { target: DOLLAR, what: "allowance", subject: `${TIMELOCK} ${STRANGER}`, after: String(all) },
+          ],
+        },
+      }),
+    ]).to.deep.equal(["Low", "Strict", "Strict", "Strict", "Strict"]);
+  });
+
+  it("is the same if a payment is split over two routes", () => {
+    const [whole] = listRoutes(8n * QUORUM, 0n);
+    const [direct, fetched] = listRoutes(4n * QUORUM, 0n);
+    const split = { ...direct, actions: [...direct!.actions!, ...fetched!.actions!] };
+
+    expect(judge(addReserve(0n, []), split).scoreBps).to.equal(judge(addReserve(0n, []), whole!).scoreBps);
+  });
+
+  it("is Elevated for money that others pay, and Strict for fetched ether whose source was not read", () => {
+    const state = { ...hold(0n), description: TEXTS[0]! };
+    const fetch = act(VAULT, "withdrawTreasuryNative(uint256,address)", QUORUM, TIMELOCK);
+
+    expect([
+      classify(state, { actions: [act(DOLLAR, "withdrawReserves(address,uint256)", STRANGER, ONE)] }),
+      classify(state, { actions: [SPENDS.ether(QUORUM)] }),
+      classify(state, { actions: [fetch, SPENDS.ether(QUORUM)] }),
+    ]).to.deep.equal(["Elevated", "Elevated", "Strict"]);
   });
 
   it("follows the size of fresh and of borrowed votes against the quorum", () => {
