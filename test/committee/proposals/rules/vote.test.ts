@@ -6,12 +6,13 @@ import {
   unusualVote,
 } from "../../../../committee/proposals/rules/votes.ts";
 import { readProposal } from "../../../../committee/proposals/score.ts";
+import type { ProposalJson } from "../../../../committee/proposals/snapshot.ts";
 import { fitUsualVotes } from "../../../../research/proposals/judge/fit.ts";
 import { CREATED, HOUR, aProposal, aVote, read as readAsGiven, someVotes } from "../aProposal.ts";
 import { expectNearly } from "../../../fixtures/nearly.ts";
 
 /** These rules count only for votes that are not known to be long held. */
-const read: typeof readAsGiven = ({ votes, ...rest } = {}) =>
+const read = ({ votes, ...rest }: Partial<ProposalJson>) =>
   readAsGiven({ ...rest, votes: votes?.map((vote) => ({ ...vote, weightBefore: "0" })) ?? null });
 
 /** A moment as a share of the voting period. */
