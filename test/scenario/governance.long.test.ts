@@ -68,7 +68,7 @@ describe("Six proposals that the running committee scores", function () {
 
     expect(sentences.join("\n")).to.include("hands over 60,000 votes in all, which is 150 % of the quorum");
     expect(hindsight!.sentences.join("\n")).to.match(
-      /votes for it that make 5\d\.\d % of a quorum were acquired/,
+      /57\.5 % of the votes needed for a quorum changed hands/,
     );
   });
 

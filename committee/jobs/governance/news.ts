@@ -4,7 +4,6 @@ import { OUTDATED_GATE } from "../../lib/gate-words.ts";
 import { UNKNOWN_GATE, printable, sentence, trueOf, verdictOf, withRiskNames } from "../../lib/words.ts";
 import type { Review } from "../../page/review.ts";
 import type { RiskClass } from "../../page/types.ts";
-import { EXAMPLE_BANDS, classOf } from "../../proposals/score.ts";
 
 /** What the alerts have said of one proposal. It is stored, so its fields keep their meaning. */
 export interface Told {
@@ -56,32 +55,6 @@ function hasRaisedQuorum({ risk, tally: { needed, neededWithoutGate } }: Review)
 const lacksRaisedQuorum = (vote: Review): boolean =>
   vote.cancel !== undefined && hasRaisedQuorum(vote) && countVotes(vote) < BigInt(vote.tally.needed ?? 0);
 
-/** These rules find fault with the first few votes of every proposal. */
-const EARLY_RULES: readonly string[] = ["concentration", "unknown-deciders"];
-
-/** The review as alerts go by it. Who has voted counts only if the votes are enough to pass the proposal. */
-function discountEarlyVotes(vote: Review): Review {
-  const { tally, review, risk, contributions, why } = vote;
-  const early = contributions.filter(({ rule, bps }) => EARLY_RULES.includes(rule) && bps > 0);
-  const hasEnough = tally.isUnknown === true || countVotes(vote) >= BigInt(tally.neededWithoutGate ?? 0);
-  // Calls that were not read are Strict whatever the score is.
-  if (hasEnough || early.length === 0 || vote.calls.length === 0) return vote;
-
-  // A rule's share of the score is its share of the exponent in the score's formula.
-  const share = early.reduce((sum, { bps }) => sum + bps, 0) / review.scoreBps;
-  const scoreBps = Math.round(10_000 * (1 - (1 - review.scoreBps / 10_000) ** (1 - share)));
-  const bands = {
-    elevatedFromBps: risk?.elevatedFromBps ?? EXAMPLE_BANDS.elevatedFromBps,
-    strictFromBps: risk?.strictFromBps ?? EXAMPLE_BANDS.strictFromBps,
-  };
-
-  return {
-    ...vote,
-    review: { scoreBps, class: classOf(scoreBps, bands) },
-    why: why.filter((reason) => !early.some(({ sentence: own }) => own === reason)),
-  };
-}
-
 /** A timelock with a shorter delay leaves no time to react, so the warning comes before the vote closes. */
 const SHORTEST_DELAY_S = 3_600;
 const WARNING_S = 86_400;
@@ -99,14 +72,13 @@ export function isSoonExecutable({ state, opensAt, closesAt, delaySeconds }: Rev
  * @param told undefined for a proposal that no alert has named
  */
 export function findNews(
-  reviewed: Review,
+  vote: Review,
   told: Told | undefined,
   block: Block,
 ): { readonly news: News | null; readonly told: Told } {
   // An endpoint that is behind has undone nothing. After a real reorganisation, the chain soon passes that block.
-  if (told?.end != null && block.number <= told.end.block && !hasEnded(reviewed)) return { news: null, told };
+  if (told?.end != null && block.number <= told.end.block && !hasEnded(vote)) return { news: null, told };
 
-  const vote = discountEarlyVotes(reviewed);
   const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
   const endsGate = told?.endsGate ?? vote.endsGate;
@@ -132,7 +104,7 @@ export function findNews(
   const isStopped = hasEnded(vote) && vote.state !== "executed";
   const isUrgent = (isRisky || event === "proposal.quorum") && !isStopped;
   const lead = describeEvent(event, vote, told);
-  const text = describe(vote, [lead, ...describeLostGate(vote, told, after)], riskClass, vote !== reviewed);
+  const text = describe(vote, [lead, ...describeLostGate(vote, told, after)], riskClass);
 
   return { news: { event, text, class: riskClass, isUrgent }, told: after };
 }
@@ -273,12 +245,7 @@ function shorten(text: string, longest: number): string {
 }
 
 /** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
-function describe(
-  vote: Review,
-  [lead = "", ...changes]: readonly string[],
-  worst: RiskClass,
-  isDiscounted: boolean,
-): string {
+function describe(vote: Review, [lead = "", ...changes]: readonly string[], worst: RiskClass): string {
   const { does, why, names, conditions, warnings = [], unchecked = [], title } = vote;
   const withNames = (text: string): string =>
     withRiskNames(text, conditions).replaceAll(
@@ -294,7 +261,6 @@ function describe(
     `${printable(lead)} ${verdict}`,
     ...changes,
     worst !== fixed && `An earlier alert called it ${worst}.`,
-    isDiscounted && "This score leaves out who has voted, because the votes are below the quorum.",
     ...warnings,
     vote.isGateUnknown === true && UNKNOWN_GATE,
     describeQuorum(vote),

@@ -128,7 +128,7 @@ describe("A node without a seat that watches a governor", () => {
     await dao.vote(grant, dao.stranger);
     await eventually(
       "the rules have seen the first vote",
-      async () => (await readPage(node!)).votes[0]?.review?.class === "Elevated",
+      async () => (await readPage(node!)).votes[0]?.voters?.count === 1,
     );
 
     await dao.vote(grant, dao.minnow);
@@ -181,20 +181,22 @@ describe("A node without a seat that watches a governor", () => {
     expect(listener.listEvents(1n)).to.deep.equal(["proposal.appeared", "proposal.appeared"]);
   });
 
-  it("alerts again when a late vote raises the class", async () => {
+  it("alerts again when newly bought votes raise the class", async () => {
     await start();
     const grant = await dao.proposeGrant();
     await listener.hear("proposal.appeared", grant.id);
 
+    await dao.token.connect(dao.whale).transfer(dao.stranger, percentOfVotes(2));
+    await dao.token.connect(dao.stranger).delegate(dao.stranger);
     await dao.untilVote(grant);
     await dao.vote(grant, dao.minnow, VOTE.against);
     await shows(grant, "active");
     expect(listener.listEvents(grant.id)).to.deep.equal(["proposal.appeared"]);
 
     await dao.advanceTo((await dao.governor.proposalDeadline(grant.id)) - 60n);
-    await dao.vote(grant, dao.proposer);
+    await dao.vote(grant, dao.stranger);
     expect((await listener.hear("proposal.rose", grant.id)).text).to.match(
-      /It was Low, and is now: (Elevated|Strict)[^]*of the voting period the votes against it led/,
+      /It was Low, and is now: (Elevated|Strict)[^]*of a quorum were acquired/,
     );
   });
 
@@ -319,7 +321,6 @@ describe("A node without a seat that watches a governor", () => {
     await start();
     const alert = await listener.hear("proposal.appeared", grant.id);
     expect(alert).to.include({ class: "Low", isUrgent: false });
-    expect(alert.text).to.contain("This score leaves out who has voted");
 
     await dao.untilDecided(grant);
     await shows(grant, "defeated");
