@@ -124,8 +124,22 @@ describe("A proposal's snapshot before the vote", () => {
     const ether = { address: ETHER, feed: addresses.feed };
     const both = await take(world, { tokens: [{ address: addresses.token, feed: addresses.feed }, ether] });
     expect(both.snapshot.treasury).to.deep.equal([
-      { token: addresses.token, symbol: "VOTE", decimals: 18, balance: parseEther("3"), valueUsd: 6_000 },
-      { token: ETHER, symbol: "ETH", decimals: 18, balance: parseEther("2"), valueUsd: 4_000 },
+      {
+        token: addresses.token,
+        symbol: "VOTE",
+        decimals: 18,
+        balance: parseEther("3"),
+        valueUsd: 6_000,
+        priceUsd: 2_000,
+      },
+      {
+        token: ETHER,
+        symbol: "ETH",
+        decimals: 18,
+        balance: parseEther("2"),
+        valueUsd: 4_000,
+        priceUsd: 2_000,
+      },
     ]);
     for (const tokens of [
       [ether, { address: addresses.timelock, feed: addresses.feed }],
