@@ -5,83 +5,23 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { deploymentSchema } from "../../../committee/commands/deployment.ts";
 import { RUNG } from "../../../contracts/testing/worlds.ts";
-import { deploySimpleLender } from "../../../docs/example/test/worlds.ts";
 import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
-import { fitToCommittee } from "../../../scripts/deploy/bounds.ts";
 import { deployOnMarket } from "../../../scripts/deploy/breakwater.ts";
 import type { MarketInput } from "../../../scripts/deploy/core.ts";
-import { committeeOf } from "../../../scripts/deploy/network-parameters.ts";
-import { readParameters } from "../../../scripts/deploy/parameters.ts";
 import { callOf } from "../../../scripts/deploy/plan.ts";
 import { DEVELOPER } from "../../../scripts/dev/accounts.ts";
 import { findDifferences } from "../../fixtures/findDifferences.ts";
+import { deployFundedLender, describeLender } from "../../fixtures/ownLender.ts";
+import type { Changes, FundedLender } from "../../fixtures/ownLender.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
-const [deployer, dao, ...others] = await ethers.getSigners();
+const [deployer, dao] = await ethers.getSigners();
 
-interface Changes {
-  readonly ltvBps?: number;
-  readonly rung?: "freeze" | "pause";
-  /** Who grants the role; nobody if null. */
-  readonly grantor?: string | null;
-}
-
-async function aLender() {
-  const own = await deploySimpleLender(connection);
-  await own.base.mint(deployer!, ethers.parseEther("100000"));
-  return own;
-}
-
-async function inputFor(
-  { lender, target, asset, base, feed }: Awaited<ReturnType<typeof aLender>>,
-  changes: Changes = {},
-): Promise<MarketInput> {
-  const { ltvBps = 80_00, rung = "freeze", grantor = deployer!.address } = changes;
-  const example = fitToCommittee(await readParameters("localhost"), 4);
-  const { rungs, emergency, ...ladder } = example.guardian["WETH"]!;
-  const guardian = {
-    ...ladder,
-    rungs: { ...rungs, borrowOff: null },
-    emergency: { ...emergency!, ceiling: rung },
-  };
-
-  return {
-    ...committeeOf(
-      others.slice(0, 4).map(({ address }, i) => ({ signer: address, model: modelNames()[i]! })),
-    ),
-    parameters: {
-      ...example,
-      deleverager: undefined,
-      reserves: {
-        PEARL: { decimals: 18, ltvBps, liquidationThresholdBps: 85_00 },
-        DAI: { decimals: 18, ltvBps: 0, liquidationThresholdBps: 0 },
-      },
-      steward: { PEARL: example.steward["WETH"]! },
-      guardian: { PEARL: guardian },
-    },
-    market: {
-      target,
-      tokens: { PEARL: asset, DAI: await base.getAddress() },
-      feeds: { PEARL: await feed.getAddress(), WBTC: dao!.address },
-      createAdapters: (plan, { steward, guardian: master }) => {
-        const adapter = plan.create("SimpleLenderAdapter", [target, steward, master]);
-        const call = callOf(lender, "setRiskAdmin", [adapter, true]);
-        const grant = {
-          title: "Grant",
-          by: grantor,
-          ...call,
-          gas: 80_000,
-          isDone: () => lender.isRiskAdmin(adapter),
-        };
-        return { collateralAdapter: adapter, pauseAdapter: adapter, grants: grantor === null ? [] : [grant] };
-      },
-    },
-  };
-}
+const aLender = () => deployFundedLender(connection);
+const inputFor = (lender: FundedLender, changes?: Changes) => describeLender(connection, lender, changes);
 
 const failureOf = (input: MarketInput): Promise<string> =>
   deployOnMarket(connection, input).then(
