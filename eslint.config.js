@@ -61,7 +61,7 @@ export default tseslint.config(
     // The coders themselves, calls that a user has written, and what has TypeChain's types or is frozen.
     ignores: [
       "committee/lib/{abi-decoder,calls}.ts",
-      "scripts/deploy/plan.ts",
+      "scripts/deploy/engine/plan.ts",
       "scripts/proposals/draft-call.ts",
       "scripts/demo/**",
     ],

@@ -1,3 +1,3 @@
-import { checkCommand, runWith } from "./deploy/commands.ts";
+import { checkCommand, runWith } from "./deploy/commands/options.ts";
 
-await runWith(checkCommand, "scripts/deploy/main.ts", () => import("./deploy/check-main.ts"));
+await runWith(checkCommand, "scripts/deploy/commands/deploy.ts", () => import("./deploy/commands/check.ts"));

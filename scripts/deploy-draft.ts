@@ -1,3 +1,3 @@
-import { draftCommand, runWith } from "./deploy/commands.ts";
+import { draftCommand, runWith } from "./deploy/commands/options.ts";
 
-await runWith(draftCommand, "scripts/deploy/main.ts", () => import("./deploy/draft-main.ts"));
+await runWith(draftCommand, "scripts/deploy/commands/deploy.ts", () => import("./deploy/commands/draft.ts"));

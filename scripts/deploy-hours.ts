@@ -1,3 +1,3 @@
-import { hoursCommand, runWith } from "./deploy/commands.ts";
+import { hoursCommand, runWith } from "./deploy/commands/options.ts";
 
-await runWith(hoursCommand, "scripts/deploy/main.ts", () => import("./deploy/hours-main.ts"));
+await runWith(hoursCommand, "scripts/deploy/commands/deploy.ts", () => import("./deploy/commands/hours.ts"));

@@ -1,3 +1,7 @@
-import { marketCommand, runWith } from "./deploy/commands.ts";
+import { marketCommand, runWith } from "./deploy/commands/options.ts";
 
-await runWith(marketCommand, "scripts/deploy/market-main.ts", () => import("./deploy/market-main.ts"));
+await runWith(
+  marketCommand,
+  "scripts/deploy/commands/market.ts",
+  () => import("./deploy/commands/market.ts"),
+);

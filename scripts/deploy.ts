@@ -1,3 +1,7 @@
-import { deployCommand, runWith } from "./deploy/commands.ts";
+import { deployCommand, runWith } from "./deploy/commands/options.ts";
 
-await runWith(deployCommand, "scripts/deploy/main.ts", () => import("./deploy/main.ts"));
+await runWith(
+  deployCommand,
+  "scripts/deploy/commands/deploy.ts",
+  () => import("./deploy/commands/deploy.ts"),
+);

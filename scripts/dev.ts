@@ -27,11 +27,15 @@ await runCommand(command, () => ({
   main: async ({ fork, ...ports }) => {
     await checkPorts(ports);
     if (fork !== null) {
-      compileFor("scripts/fork/dev-main.ts", "scripts/deploy/main.ts");
+      compileFor("scripts/fork/dev-main.ts", "scripts/deploy/commands/deploy.ts");
       await (await import("./fork/dev-main.ts")).main(fork, ports);
     }
 
-    compileFor("scripts/dev/main.ts", "scripts/deploy/market-main.ts", "scripts/deploy/main.ts");
+    compileFor(
+      "scripts/dev/main.ts",
+      "scripts/deploy/commands/market.ts",
+      "scripts/deploy/commands/deploy.ts",
+    );
 
     await (await import("./dev/main.ts")).main(ports);
   },

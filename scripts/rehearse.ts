@@ -25,6 +25,6 @@ and at least one has run. docs/dev.md is the manual. The example names Aave's po
 });
 
 await runCommand(command, () => {
-  compileFor("scripts/rehearse/main.ts", "scripts/deploy/main.ts");
+  compileFor("scripts/rehearse/main.ts", "scripts/deploy/commands/deploy.ts");
   return import("./rehearse/main.ts");
 });

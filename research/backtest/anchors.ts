@@ -1,4 +1,4 @@
-import { liquidationBufferBps } from "../../scripts/deploy/markets.ts";
+import { liquidationBufferBps } from "../../scripts/deploy/targets/pool/markets.ts";
 import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
 import type { Anchors } from "./lending/ratios.ts";
 import { byCollateral } from "../../scripts/simulation/price-path.ts";

@@ -1,7 +1,7 @@
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
 import { ADDRESS, FILE, FOLDER, HOUR, oneOf, text, whole } from "../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../committee/lib/command-line/values.ts";
-import { URL_OF_ENDPOINT } from "../deploy/commands.ts";
+import { URL_OF_ENDPOINT } from "../deploy/commands/options.ts";
 import { MomentReader } from "../market-data/cells.ts";
 import { HOUR_S } from "../market-data/hours.ts";
 import { MEANINGS } from "./book/meanings.ts";

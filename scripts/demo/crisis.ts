@@ -2,7 +2,7 @@ import { ALL_COLLATERAL } from "../../committee/chain/roster.ts";
 import type { PoolState } from "../../committee/page/types.ts";
 import { deployAaveMarket } from "../deploy/aave-market.ts";
 import type { DeploymentParameters } from "../deploy/parameters.ts";
-import { addressOf } from "../deploy/plan.ts";
+import { addressOf } from "../deploy/engine/plan.ts";
 import { HOUR_S, formatHour } from "../market-data/hours.ts";
 import { LOOP_MODE } from "../simulation/book.ts";
 import { dataPath } from "../simulation/data-path.ts";
@@ -34,10 +34,10 @@ import type { Played } from "./crisis/worth.ts";
 import { STORIES } from "./incident/stories.ts";
 import type { RunLine } from "./recording.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
-import { guardMarket } from "./stage/assets.ts";
-import type { AssetSite } from "./stage/assets.ts";
-import { readMarkets } from "./stage/committee.ts";
-import type { AcceptedReport } from "./stage/committee.ts";
+import { guardMarket } from "../local-chain/assets.ts";
+import type { AssetSite } from "../local-chain/assets.ts";
+import { readMarkets } from "../local-chain/committee.ts";
+import type { AcceptedReport } from "../local-chain/committee.ts";
 
 /** Time before the first scored hour that the deployment and the opening of loans may take on the chain's clock. */
 const SETUP_S = 4 * HOUR_S;

@@ -2,7 +2,7 @@ import { readGovernanceParameters } from "../deploy/governance.ts";
 import type { GovernanceParameters } from "../deploy/governance.ts";
 import { readParameters } from "../deploy/parameters.ts";
 import type { DeploymentParameters } from "../deploy/parameters.ts";
-import { addressOf } from "../deploy/plan.ts";
+import { addressOf } from "../deploy/engine/plan.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario } from "../simulation/scenario.ts";
@@ -25,7 +25,7 @@ import { resultOf, usdOf } from "./governance/result.ts";
 import type { GovernanceHour, GovernanceSum } from "./governance/result.ts";
 import { drawGovernance, tellGovernance } from "./governance/show.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
-import { readMarkets } from "./stage/committee.ts";
+import { readMarkets } from "../local-chain/committee.ts";
 
 /** Before the story: the deployment, the timelock's delay, the earlier proposals; and contracts that are not young. */
 const SETUP_S = (35 * DAY_HOURS + 4) * HOUR_S;

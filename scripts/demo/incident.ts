@@ -3,7 +3,7 @@ import { RUNGS } from "../../committee/consensus/orders/order.ts";
 import { evidenceIn, reasonIn } from "../../committee/jobs/tripwires/evidence.ts";
 import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
 import type { Breakwater } from "../deploy/breakwater.ts";
-import { addressOf } from "../deploy/plan.ts";
+import { addressOf } from "../deploy/engine/plan.ts";
 import { HOUR_S } from "../market-data/hours.ts";
 import { pricesAt } from "../simulation/price-path.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
@@ -18,9 +18,9 @@ import type { Vaults } from "./incident/vaults.ts";
 import { deployWorld, PLAYED, withCaps } from "./incident/world.ts";
 import type { World } from "./incident/world.ts";
 import type { Plot, Scenario, Stage } from "./run.ts";
-import { guardMarket } from "./stage/assets.ts";
-import { readMarkets } from "./stage/committee.ts";
-import type { Committee } from "./stage/committee.ts";
+import { guardMarket } from "../local-chain/assets.ts";
+import { readMarkets } from "../local-chain/committee.ts";
+import type { Committee } from "../local-chain/committee.ts";
 
 /** An exchange pool's depth must have stood for hours when the nodes start. */
 const SETUP_S = 6 * HOUR_S;

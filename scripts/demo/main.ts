@@ -14,7 +14,7 @@ import type { RunPage } from "./page.ts";
 import type { Common } from "./recording.ts";
 import { run } from "./run.ts";
 import type { RunDeps } from "./run.ts";
-import { skipStackTraces } from "./stage/chain.ts";
+import { skipStackTraces } from "../local-chain/chain.ts";
 import { openTerminal } from "./terminal.ts";
 
 /** Prices that cannot be used are refused before anything is compiled. */

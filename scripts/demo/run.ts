@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { join } from "node:path";
-import { liquidationBufferBps } from "../deploy/markets.ts";
+import { liquidationBufferBps } from "../deploy/targets/pool/markets.ts";
 import { readParameters } from "../deploy/parameters.ts";
 import type { DeploymentParameters } from "../deploy/parameters.ts";
 import { HOUR_S, formatHour } from "../market-data/hours.ts";
@@ -16,13 +16,13 @@ import type { Common, Hour, HourLine, LoansLine, NamesLine, RunLine } from "./re
 import { Recorder } from "./recorder.ts";
 import type { Audience, Telling } from "./recorder.ts";
 import { makeRunFolder } from "./run-folder.ts";
-import { deployAssets } from "./stage/assets.ts";
-import type { AssetSite } from "./stage/assets.ts";
-import { startChain } from "./stage/chain.ts";
-import { startCommittee } from "./stage/committee.ts";
-import type { Committee, CommitteeInput } from "./stage/committee.ts";
-import { makeMembers, modelOf, readModels, trainingNote } from "./stage/members.ts";
-import type { Member } from "./stage/members.ts";
+import { deployAssets } from "../local-chain/assets.ts";
+import type { AssetSite } from "../local-chain/assets.ts";
+import { startChain } from "../local-chain/chain.ts";
+import { startCommittee } from "../local-chain/committee.ts";
+import type { Committee, CommitteeInput } from "../local-chain/committee.ts";
+import { makeMembers, modelOf, readModels, trainingNote } from "../local-chain/members.ts";
+import type { Member } from "../local-chain/members.ts";
 
 /** What a run is decided by, before anything is started. */
 export interface Plot {

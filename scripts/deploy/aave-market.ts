@@ -4,8 +4,8 @@ import type { NetworkConnection } from "hardhat/types/network";
 import type { AddressBySymbol } from "./parameters.ts";
 import type { DeploymentParameters, ReserveParameters } from "./parameters.ts";
 import { ParametersError } from "./parameters.ts";
-import { addressOf, callOf, carryOutWithHardhat, stepOf } from "./plan.ts";
-import type { Call, Plan } from "./plan.ts";
+import { addressOf, callOf, carryOutWithHardhat, stepOf } from "./engine/plan.ts";
+import type { Call, Plan } from "./engine/plan.ts";
 
 export interface AaveMarketInput {
   /** Aave's market id; two markets on one chain differ in it. */

@@ -2,8 +2,8 @@ import type { BaseContract } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { AddressBySymbol } from "./parameters.ts";
 import type { DeploymentParameters } from "./parameters.ts";
-import { addressOf, carryOutWithHardhat } from "./plan.ts";
-import type { Plan } from "./plan.ts";
+import { addressOf, carryOutWithHardhat } from "./engine/plan.ts";
+import type { Plan } from "./engine/plan.ts";
 
 export interface DemoAssets {
   readonly tokens: AddressBySymbol;

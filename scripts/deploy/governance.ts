@@ -1,13 +1,13 @@
 import { ZeroAddress, id, parseUnits } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import type { CoreContracts, OptionalHooks } from "./core.ts";
-import type { GovernanceParameters } from "./governance-parameters.ts";
+import type { CoreContracts, OptionalHooks } from "./targets/pool/core.ts";
+import type { GovernanceParameters } from "./schemas/governance.ts";
 import { ParametersError } from "./parameters.ts";
-import { addressOf, callOf, carryOutWithHardhat, deployerOf } from "./plan.ts";
-import type { Plan } from "./plan.ts";
-import { throughTimelock } from "./timelock.ts";
+import { addressOf, callOf, carryOutWithHardhat, deployerOf } from "./engine/plan.ts";
+import type { Plan } from "./engine/plan.ts";
+import { throughTimelock } from "./engine/timelock.ts";
 
-export { parseGovernanceParameters, readGovernanceParameters } from "./governance-parameters.ts";
+export { parseGovernanceParameters, readGovernanceParameters } from "./schemas/governance.ts";
 export type { GovernanceParameters };
 
 interface GovernanceInput {

@@ -6,10 +6,10 @@ import type {
   MirrorOracle,
   RiskOracle,
 } from "../../types/ethers-contracts/index.ts";
-import { eventOf } from "./market-event.ts";
-import { callOf, carryOutWithHardhat } from "./plan.ts";
-import type { Call } from "./plan.ts";
-import { closing, openingArguments, throughTimelock } from "./timelock.ts";
+import { eventOf } from "./targets/pool/market-event.ts";
+import { callOf, carryOutWithHardhat } from "./engine/plan.ts";
+import type { Call } from "./engine/plan.ts";
+import { closing, openingArguments, throughTimelock } from "./engine/timelock.ts";
 
 /** The contracts that a mirror follows. */
 export interface Home {

@@ -13,11 +13,11 @@ import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
 import { sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
-import { cancellerSchema, findCancellerProblems } from "./canceller-parameters.ts";
-import { compoundV2Schema } from "./compound-v2-pool.ts";
-import type { MarketInput, ModelInput } from "./core.ts";
-import { governanceProblems, governanceSchema } from "./governance-parameters.ts";
-import { ownProtocolSchema } from "./own-protocol.ts";
+import { cancellerSchema, findCancellerProblems } from "./schemas/canceller.ts";
+import { compoundV2Schema } from "../protocols/compound-v2/pool.ts";
+import type { MarketInput, ModelInput } from "./targets/pool/core.ts";
+import { governanceProblems, governanceSchema } from "./schemas/governance.ts";
+import { ownProtocolSchema } from "./targets/own-lender/protocol.ts";
 import {
   depthKeys,
   noticesOf,
@@ -25,8 +25,8 @@ import {
   parametersSchema,
   parseMarketParameters,
 } from "./parameters.ts";
-import { vaultStewardSchema } from "./policies.ts";
-import { replacesSchema } from "./replaces-parameter.ts";
+import { vaultStewardSchema } from "./schemas/policies.ts";
+import { replacesSchema } from "./schemas/replaces.ts";
 
 const address = anyAddress.transform(getAddress);
 const hash = hex(32, "a hash");

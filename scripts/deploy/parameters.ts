@@ -6,8 +6,8 @@ import { address, integer } from "../../committee/lib/schema.ts";
 import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { whyUnsupported } from "../../committee/scoring/scores/table.ts";
-import { capsProblems, capsSchema } from "./caps-policy.ts";
-import { ledgerSchema, listLedgerProblems } from "./ledger-parameters.ts";
+import { capsProblems, capsSchema } from "./schemas/caps-policy.ts";
+import { ledgerSchema, listLedgerProblems } from "./schemas/ledger.ts";
 import {
   bps,
   guardianSchema,
@@ -16,8 +16,8 @@ import {
   stewardProblems,
   stewardSchema,
   whole,
-} from "./policies.ts";
-import type { ReserveTerms } from "./policies.ts";
+} from "./schemas/policies.ts";
+import type { ReserveTerms } from "./schemas/policies.ts";
 
 /** Most markets that one oracle takes. */
 export const MOST_MARKETS = 64;

@@ -2,7 +2,7 @@
 import { MaxUint256, dataSlice, id, parseEther, parseUnits, toQuantity } from "ethers";
 import type { Signer } from "ethers";
 import { normalFrom, uniformFrom } from "../../committee/lib/random.ts";
-import type { LocalChain } from "../demo/stage/chain.ts";
+import type { LocalChain } from "../local-chain/chain.ts";
 import { MARKET_MAKER } from "./accounts.ts";
 import { borrow, supply } from "./dao.ts";
 import type { Contracts } from "./dao.ts";

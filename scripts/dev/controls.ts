@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { usd } from "../../committee/lib/words.ts";
 import type { PageState, VoteState } from "../../committee/page/types.ts";
-import type { LocalChain } from "../demo/stage/chain.ts";
-import { HOUR_S, awaitScores } from "../deploy/test-hours.ts";
+import type { LocalChain } from "../local-chain/chain.ts";
+import { HOUR_S, awaitScores } from "../deploy/test-chain/hours.ts";
 import { COLLATERALS } from "../simulation/price-path.ts";
 import type { Collateral } from "../simulation/price-path.ts";
 import { readAction } from "./actions.ts";

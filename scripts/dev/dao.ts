@@ -1,10 +1,10 @@
 import { MaxUint256, parseEther, parseUnits, toQuantity } from "ethers";
 import type { HDNodeWallet, Signer } from "ethers";
 import { suggestBounds } from "../../committee/jobs/deleverager/terms.ts";
-import type { LocalChain } from "../demo/stage/chain.ts";
-import type { OpenDeployment } from "../deploy/open.ts";
-import { addressOf, callOf } from "../deploy/plan.ts";
-import type { Call } from "../deploy/plan.ts";
+import type { LocalChain } from "../local-chain/chain.ts";
+import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
+import { addressOf, callOf } from "../deploy/engine/plan.ts";
+import type { Call } from "../deploy/engine/plan.ts";
 import { ATTACKER, DELEGATE, MARKET_MAKER, VISITOR, VOTERS } from "./accounts.ts";
 import type { OutsideMarket } from "./prices.ts";
 

@@ -5,12 +5,12 @@ import { promisify } from "node:util";
 import { parseUnits } from "ethers";
 import type { HDNodeWallet } from "ethers";
 import { messageOf } from "../../committee/lib/errors.ts";
-import type { LocalChain } from "../demo/stage/chain.ts";
-import { readGovernanceParameters } from "../deploy/governance-parameters.ts";
-import { rateEveryRound } from "../deploy/ledger-parameters.ts";
+import type { LocalChain } from "../local-chain/chain.ts";
+import { readGovernanceParameters } from "../deploy/schemas/governance.ts";
+import { rateEveryRound } from "../deploy/schemas/ledger.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
-import { openDeployment } from "../deploy/open.ts";
-import type { OpenDeployment } from "../deploy/open.ts";
+import { openDeployment } from "../deploy/targets/pool/open.ts";
+import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
 import { FOUNDER, MARKET_MAKER } from "./accounts.ts";
 import { DevError } from "./ports.ts";
 

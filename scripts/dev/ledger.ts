@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { candidateNames, modelFolder, readManifest } from "../../committee/scoring/inference/manifest.ts";
-import type { LocalChain } from "../demo/stage/chain.ts";
-import type { OpenDeployment } from "../deploy/open.ts";
-import { addressOf } from "../deploy/plan.ts";
-import { HOUR_S } from "../deploy/test-hours.ts";
+import type { LocalChain } from "../local-chain/chain.ts";
+import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
+import { addressOf } from "../deploy/engine/plan.ts";
+import { HOUR_S } from "../deploy/test-chain/hours.ts";
 import type { RunningNode } from "./nodes.ts";
 
 // The ledger of the local system: the models that it judges, and the nodes' work on it, which the clock must not outrun.

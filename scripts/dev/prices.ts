@@ -1,12 +1,12 @@
 import type { BrowserProvider } from "ethers";
 import { MULTICALL } from "../../committee/chain/multicall.ts";
 import { Exchange } from "../demo/crisis/exchange.ts";
-import type { LocalChain } from "../demo/stage/chain.ts";
-import { addressOf, senderOf } from "../deploy/plan.ts";
-import type { Sender } from "../deploy/plan.ts";
-import { passHours } from "../deploy/test-hours.ts";
-import type { PriceRule } from "../deploy/test-hours.ts";
-import { calmHour } from "../deploy/test-prices.ts";
+import type { LocalChain } from "../local-chain/chain.ts";
+import { addressOf, senderOf } from "../deploy/engine/plan.ts";
+import type { Sender } from "../deploy/engine/plan.ts";
+import { passHours } from "../deploy/test-chain/hours.ts";
+import type { PriceRule } from "../deploy/test-chain/hours.ts";
+import { calmHour } from "../deploy/test-chain/prices.ts";
 import { ASSETS, byCollateral } from "../simulation/price-path.ts";
 import type { Asset } from "../simulation/price-path.ts";
 import { MARKET_MAKER } from "./accounts.ts";

@@ -1,6 +1,6 @@
 import { isError } from "ethers";
 import type { TransactionRequest } from "ethers";
-import { addressOf } from "../deploy/plan.ts";
+import { addressOf } from "../deploy/engine/plan.ts";
 import type { Contracts } from "./dao.ts";
 import { DevError } from "./ports.ts";
 import { readVotes } from "./votes.ts";

@@ -3,11 +3,11 @@ import { dataSlice, id as hashOfText, toQuantity } from "ethers";
 import { cancellerAbi, governorAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { VOTE_STATES } from "../../committee/page/types.ts";
-import { creationCode, readArtifact } from "../deploy/artifacts.ts";
-import type { Cancelling } from "../deploy/core.ts";
-import { unanswered } from "../deploy/dao-refusal.ts";
-import { readExistingDao } from "../deploy/existing-dao.ts";
-import type { Plan } from "../deploy/plan.ts";
+import { creationCode, readArtifact } from "../deploy/engine/artifacts.ts";
+import type { Cancelling } from "../deploy/targets/pool/core.ts";
+import { unanswered } from "../deploy/targets/gate/dao/refusal.ts";
+import { readExistingDao } from "../deploy/targets/gate/dao/check-governor.ts";
+import type { Plan } from "../deploy/engine/plan.ts";
 import { BLOCK_S } from "./chain.ts";
 import type { Fork, Transaction } from "./chain.ts";
 

@@ -5,7 +5,7 @@ import { messageOf } from "../../committee/lib/errors.ts";
 import { usdIn } from "../../committee/pool/loan.ts";
 import { count } from "../assess/words.ts";
 import { printable } from "../command-line/terminal.ts";
-import { say } from "../deploy/stages.ts";
+import { say } from "../deploy/targets/pool/target.ts";
 import { HOST } from "../dev/ports.ts";
 import type { Ports } from "../dev/ports.ts";
 import { startServer } from "../dev/server.ts";

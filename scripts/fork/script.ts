@@ -3,9 +3,9 @@ import { cpSync, existsSync, globSync, rmSync, symlinkSync, writeFileSync } from
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { modelNames } from "../../committee/scoring/inference/manifest.ts";
-import { serveRpc } from "../demo/stage/rpc.ts";
-import { REHEARSAL_ID, REHEARSAL_VARIABLE } from "../deploy/own-rehearsal.ts";
-import type { DeployedNews, JoinRequest } from "../deploy/own-rehearsal.ts";
+import { serveRpc } from "../local-chain/rpc.ts";
+import { REHEARSAL_ID, REHEARSAL_VARIABLE } from "../deploy/targets/own-lender/rehearsal.ts";
+import type { DeployedNews, JoinRequest } from "../deploy/targets/own-lender/rehearsal.ts";
 import { DevError } from "../dev/ports.ts";
 import type { Fork } from "./chain.ts";
 import { runBreakwater, runNode } from "./commands.ts";

@@ -1,7 +1,7 @@
 // The source as the local chain sees it, and the local chain as nodes and commands see it.
 import { ZeroHash } from "ethers";
 import { quantity } from "../../committee/chain/rpc.ts";
-import type { RpcSource } from "../demo/stage/rpc.ts";
+import type { RpcSource } from "../local-chain/rpc.ts";
 import { createPrefetcher } from "./prefetch.ts";
 import { BLOCK_PLACES, toBlockNumber } from "./source.ts";
 import type { LogFilter, Source } from "./source.ts";

@@ -11,7 +11,7 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import { RISK_CLASSES } from "../../committee/page/types.ts";
 import { openChain } from "../command-line/chain.ts";
 import { claimFile } from "../command-line/claim.ts";
-import * as sending from "../deploy/chain.ts";
+import * as sending from "../deploy/engine/chain.ts";
 import { forSafe } from "../../committee/lib/safe-file.ts";
 import { callsFor } from "./calls.ts";
 import type { ProposeOptions } from "./commands.ts";

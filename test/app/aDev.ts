@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
-import { freePorts } from "../../scripts/demo/stage/members.ts";
+import { freePorts } from "../../scripts/local-chain/members.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 

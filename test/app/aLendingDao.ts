@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Wallet, ZeroAddress, id, parseEther, zeroPadValue } from "ethers";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import { STORIES, aLendingPool } from "../committee/pool/aLendingPool.ts";
 import { beginHourAfter } from "../fixtures/committee/aCommittee.ts";
 import { deployGovernedChain, startGovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";

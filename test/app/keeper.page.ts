@@ -9,7 +9,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { chromium } from "playwright-core";
 import type { Browser } from "playwright-core";
-import { freePorts } from "../../scripts/demo/stage/members.ts";
+import { freePorts } from "../../scripts/local-chain/members.ts";
 import { says } from "./browser.ts";
 
 const ROOT = join(import.meta.dirname, "../..");

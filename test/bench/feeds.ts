@@ -1,4 +1,4 @@
-import type { LocalChain } from "../../scripts/demo/stage/chain.ts";
+import type { LocalChain } from "../../scripts/local-chain/chain.ts";
 import { createSyntheticPrices } from "./synthetic-prices.ts";
 
 const HOUR_S = 3_600;

@@ -8,7 +8,7 @@ import { parseConfig } from "../../committee/config.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { RunningNode } from "../../committee/node/node.ts";
 import { startSeatlessNode } from "../../committee/node/seatless.ts";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import { aWatchedPool } from "../committee/jobs/tripwires/aWatchedPool.ts";
 import type { WatchedPool } from "../committee/jobs/tripwires/aWatchedPool.ts";
 import { startMember } from "../fixtures/committee/aCommittee.ts";

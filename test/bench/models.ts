@@ -3,7 +3,7 @@ import { createFeatureEngine } from "../../committee/scoring/features/engine.ts"
 import type { FeatureEngine } from "../../committee/scoring/features/engine.ts";
 import { modelFolder, modelNames, shippedModelNames } from "../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../committee/scoring/inference/model.ts";
-import { readModels } from "../../scripts/demo/stage/members.ts";
+import { readModels } from "../../scripts/local-chain/members.ts";
 import { median } from "./statistics.ts";
 import { createSyntheticPrices } from "./synthetic-prices.ts";
 

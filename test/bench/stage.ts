@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { ZeroAddress, zeroPadValue } from "ethers";
 import { z } from "zod";
-import { startChain } from "../../scripts/demo/stage/chain.ts";
-import type { LocalChain } from "../../scripts/demo/stage/chain.ts";
-import { startCommittee } from "../../scripts/demo/stage/committee.ts";
-import { makeMembers, readModels } from "../../scripts/demo/stage/members.ts";
-import type { Member } from "../../scripts/demo/stage/members.ts";
+import { startChain } from "../../scripts/local-chain/chain.ts";
+import type { LocalChain } from "../../scripts/local-chain/chain.ts";
+import { startCommittee } from "../../scripts/local-chain/committee.ts";
+import { makeMembers, readModels } from "../../scripts/local-chain/members.ts";
+import type { Member } from "../../scripts/local-chain/members.ts";
 import { activateModel } from "../fixtures/deployOracle.ts";
 import { createBenchFeeds } from "./feeds.ts";
 

@@ -4,7 +4,7 @@ import { THRESHOLDS } from "../../committee/jobs/tripwires/rules.ts";
 import { deployAaveMarket } from "../../scripts/deploy/aave-market.ts";
 import { deployDemoAssets } from "../../scripts/deploy/demo-assets.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
-import { askChain } from "../../scripts/demo/stage/rpc.ts";
+import { askChain } from "../../scripts/local-chain/rpc.ts";
 import { aUniswapFactory } from "../committee/jobs/tripwires/aUniswapPool.ts";
 import { aWatchedPool, aWatcher } from "../committee/jobs/tripwires/aWatchedPool.ts";
 

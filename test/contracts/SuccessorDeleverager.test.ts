@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { BrowserProvider, MaxUint256, ZeroHash, id as hashOfText } from "ethers";
 import { network } from "hardhat";
-import { Plan } from "../../scripts/deploy/plan.ts";
-import { checkPriceRecords } from "../../scripts/deploy/price-records.ts";
+import { Plan } from "../../scripts/deploy/engine/plan.ts";
+import { checkPriceRecords } from "../../scripts/deploy/targets/deleverager/price-records.ts";
 import released from "../../scripts/deploy/released.json" with { type: "json" };
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
 

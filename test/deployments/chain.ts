@@ -1,7 +1,7 @@
 // A chain that passes for a public one, and that can cut a client off or undo its last block.
 import { network } from "hardhat";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
-import type { RpcSource } from "../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
+import type { RpcSource } from "../../scripts/local-chain/rpc.ts";
 
 export interface Disturbance {
   /** The run is killed once this many of its transactions are mined, before it learns of the last one. */

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
-import { mintDemoBonds } from "../../scripts/deploy/bonds.ts";
-import { UPDATE_TYPE } from "../../scripts/deploy/configuration.ts";
+import { mintDemoBonds } from "../../scripts/deploy/targets/pool/bonds.ts";
+import { UPDATE_TYPE } from "../../scripts/deploy/targets/pool/configuration.ts";
 import { deployBreakwater } from "../../scripts/deploy/breakwater.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";

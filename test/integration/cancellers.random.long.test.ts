@@ -2,8 +2,8 @@
 import { expect } from "chai";
 import type { Result } from "ethers";
 import { network } from "hardhat";
-import { openSubject } from "../../scripts/deploy/check-subject.ts";
-import { GATE_PART } from "../../scripts/deploy/check.ts";
+import { openSubject } from "../../scripts/deploy/commands/check-subject.ts";
+import { GATE_PART } from "../../scripts/deploy/checks/deployment.ts";
 import { createRandom } from "../../scripts/simulation/random.ts";
 import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder } from "../fixtures/aGate.ts";

@@ -3,9 +3,9 @@ import { expect } from "chai";
 import { Contract, Interface, Wallet } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../scripts/demo/stage/rpc.ts";
-import { readGovernanceParameters } from "../../scripts/deploy/governance-parameters.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../scripts/local-chain/rpc.ts";
+import { readGovernanceParameters } from "../../scripts/deploy/schemas/governance.ts";
 import { KEYS, aTrial } from "../fixtures/aTrial.ts";
 
 const GREEN = /Everything is live as it was reviewed\.\n$/;

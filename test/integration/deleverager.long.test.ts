@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { eventsOf } from "../../scripts/deploy/check-roles.ts";
+import { eventsOf } from "../../scripts/deploy/checks/roles.ts";
 import { parseParameters } from "../../scripts/deploy/parameters.ts";
-import { callOf } from "../../scripts/deploy/plan.ts";
+import { callOf } from "../../scripts/deploy/engine/plan.ts";
 import { aDeployment } from "../fixtures/aDeployment.ts";
 import { testParameters } from "../fixtures/testParameters.ts";
 

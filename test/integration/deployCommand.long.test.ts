@@ -7,8 +7,8 @@ import { Wallet, computeAddress } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../committee/config.ts";
 import { configure } from "../../committee/commands/setup.ts";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../scripts/local-chain/rpc.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const TRIAL = "deployments/parameters/trial.json";

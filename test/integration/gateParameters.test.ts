@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { getAddress, toBeHex } from "ethers";
-import { parseGateParameters } from "../../scripts/deploy/gate-parameters.ts";
+import { parseGateParameters } from "../../scripts/deploy/schemas/gate.ts";
 import { ParametersError } from "../../scripts/deploy/parameters.ts";
 
 const anAddress = (number: number): string => getAddress(toBeHex(number + 1, 20));

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { liquidationBufferBps } from "../../scripts/deploy/markets.ts";
+import { liquidationBufferBps } from "../../scripts/deploy/targets/pool/markets.ts";
 import { readNetworkParameters } from "../../scripts/deploy/network-parameters.ts";
 import {
   horizonProblem,

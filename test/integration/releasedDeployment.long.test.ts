@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import { aTrial } from "../fixtures/aTrial.ts";
 
 type Trial = Awaited<ReturnType<typeof aTrial>>;

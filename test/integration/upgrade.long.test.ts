@@ -8,8 +8,8 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import { RUNG } from "../../contracts/testing/worlds.ts";
 import { compileFor } from "../../scripts/command-line/compile-for.ts";
-import { freePorts } from "../../scripts/demo/stage/members.ts";
-import { serveRpc } from "../../scripts/demo/stage/rpc.ts";
+import { freePorts } from "../../scripts/local-chain/members.ts";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import { ENTRY, FILE, aFolder } from "../fixtures/aTrial.ts";
 import type { TrialFile } from "../fixtures/aTrial.ts";
 import { DAO, GREEN } from "../fixtures/anExample.ts";
@@ -38,7 +38,7 @@ function checkOutRelease(): string {
   execFileSync("git", ["archive", "--output", archive, COMMIT]);
   execFileSync("tar", ["-xf", archive, "-C", root]);
 
-  compileFor("scripts/deploy/market-main.ts", "scripts/deploy/main.ts");
+  compileFor("scripts/deploy/commands/market.ts", "scripts/deploy/commands/deploy.ts");
   rmSync(join(root, "scripts", "setup", "compile.mjs"));
   for (const shared of ["node_modules", "artifacts"]) symlinkSync(resolve(shared), join(root, shared));
 

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
-import { tellChanges } from "../../scripts/deploy/check-main.ts";
-import { openSubject } from "../../scripts/deploy/check-subject.ts";
+import { tellChanges } from "../../scripts/deploy/commands/check.ts";
+import { openSubject } from "../../scripts/deploy/commands/check-subject.ts";
 import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
 import type { GateFolder } from "../fixtures/aGate.ts";
 import { FILE } from "../fixtures/aTrial.ts";

@@ -3,7 +3,7 @@ import { pinnedAt } from "../../committee/chain/chain-reader.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { readSteered } from "../../committee/node/bill/changes.ts";
 import { findPool } from "../../committee/pool/protocols.ts";
-import { estimateChangeGas } from "../../scripts/deploy/bill.ts";
+import { estimateChangeGas } from "../../scripts/deploy/targets/pool/bill.ts";
 import { hardhatRpc } from "../fixtures/committee/hardhatEndpoint.ts";
 import { CALM, STORM } from "../fixtures/committee/hookRounds.ts";
 import { isVault, steer, trail } from "./steering.ts";

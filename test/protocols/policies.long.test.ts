@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { encodeBytes32String } from "ethers";
-import { askChain, findFineSteps, roundByAdapter } from "../../scripts/deploy/fine-steps.ts";
+import { askChain, findFineSteps, roundByAdapter } from "../../scripts/deploy/checks/fine-steps.ts";
 import { CALM, STORM } from "../fixtures/committee/hookRounds.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { isVault, listAdjustable, steer, trail } from "./steering.ts";

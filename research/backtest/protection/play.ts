@@ -1,5 +1,5 @@
 import type { Outlook } from "../../../committee/scoring/scores/pool/paths.ts";
-import { liquidationBufferBps } from "../../../scripts/deploy/markets.ts";
+import { liquidationBufferBps } from "../../../scripts/deploy/targets/pool/markets.ts";
 import type { DeploymentParameters } from "../../../scripts/deploy/parameters.ts";
 import { DAY_HOURS, HOUR_S } from "../../../scripts/market-data/hours.ts";
 import { byCollateral } from "../../../scripts/simulation/price-path.ts";

@@ -1,5 +1,5 @@
 import type { ScoreRange } from "../../../committee/jobs/deleverager/terms.ts";
-import type { RungParameters } from "../../deploy/policies.ts";
+import type { RungParameters } from "../../deploy/schemas/policies.ts";
 import { scoreReachedIn } from "./bands.ts";
 import type { ScoreHistory } from "./bands.ts";
 

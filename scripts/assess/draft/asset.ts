@@ -3,7 +3,7 @@ import { WARMUP_HOURS, MAX_SPAN_HOURS } from "../../../committee/scoring/feature
 import { modelFolder, modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import type { Model } from "../../../committee/scoring/inference/model.ts";
-import { liquidationBufferBps } from "../../deploy/markets.ts";
+import { liquidationBufferBps } from "../../deploy/targets/pool/markets.ts";
 import { DAY_HOURS } from "../../market-data/hours.ts";
 import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../subject.ts";

@@ -1,8 +1,8 @@
 import type { Model } from "../../../committee/scoring/inference/model.ts";
 import { percent } from "../../../committee/lib/words.ts";
-import { GUARDED_FALL_BPS, liquidationBufferBps } from "../../deploy/markets.ts";
+import { GUARDED_FALL_BPS, liquidationBufferBps } from "../../deploy/targets/pool/markets.ts";
 import { MOST_MARKETS } from "../../deploy/parameters.ts";
-import { MOST_FOLLOWED } from "../../deploy/policies.ts";
+import { MOST_FOLLOWED } from "../../deploy/schemas/policies.ts";
 import { seriesBehind } from "../chain/history.ts";
 import { familyOf, seriesOf } from "../symbols.ts";
 import { count, listed } from "../words.ts";

@@ -18,7 +18,7 @@ import type {
 } from "../../simulation/pool.ts";
 import { COLLATERALS, DEBTS, STABLES } from "../../simulation/price-path.ts";
 import type { Asset, Collateral, Debt, Prices } from "../../simulation/price-path.ts";
-import type { AssetSite } from "../stage/assets.ts";
+import type { AssetSite } from "../../local-chain/assets.ts";
 import type { KeeperTurns } from "./keeper.ts";
 
 /** Aave, and the contracts that drive its borrowers and liquidators. */

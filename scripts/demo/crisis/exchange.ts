@@ -3,12 +3,12 @@ import { Contract, ContractFactory, Interface, ZeroAddress } from "ethers";
 import type { InterfaceAbi, Signer } from "ethers";
 import { DEPTH_SLIPPAGE } from "../../../committee/pool/liquidators.ts";
 import type { V3Desk } from "../../../types/ethers-contracts/index.ts";
-import { addressOf } from "../../deploy/plan.ts";
+import { addressOf } from "../../deploy/engine/plan.ts";
 import { LOOP_MODE } from "../../simulation/book.ts";
 import type { Books } from "../../simulation/pool.ts";
 import { ASSETS, COLLATERALS } from "../../simulation/price-path.ts";
 import type { Asset, Prices } from "../../simulation/price-path.ts";
-import type { AssetSite } from "../stage/assets.ts";
+import type { AssetSite } from "../../local-chain/assets.ts";
 
 const FACTORY = "@uniswap/v3-core/artifacts/contracts/UniswapV3Factory.sol/UniswapV3Factory.json";
 const ROUTER = "@uniswap/swap-router-contracts/artifacts/contracts/SwapRouter02.sol/SwapRouter02.json";

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { keccak256 } from "ethers";
-import type { RpcSource } from "../stage/rpc.ts";
+import type { RpcSource } from "../../local-chain/rpc.ts";
 
 const SUBSCRIPTION = "0x1";
 

@@ -9,7 +9,7 @@ import type { Curve, Forecasts } from "../../../committee/page/borrower/forecast
 import type { AtBlock, Judge } from "../../../committee/page/borrower/loans.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import type { Collateral, PricePath } from "../../simulation/price-path.ts";
-import type { AssetSite } from "../stage/assets.ts";
+import type { AssetSite } from "../../local-chain/assets.ts";
 
 export interface ChanceInput {
   readonly seats: AssetSite["seats"];

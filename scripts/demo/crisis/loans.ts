@@ -1,12 +1,12 @@
 import { openLoanViews } from "../../../committee/page/borrower/loans.ts";
-import { addressOf } from "../../deploy/plan.ts";
+import { addressOf } from "../../deploy/engine/plan.ts";
 import { isLoop } from "../../simulation/borrowers.ts";
 import type { Borrower } from "../../simulation/borrowers.ts";
 import type { PricePath } from "../../simulation/price-path.ts";
 import type { Stage } from "../../simulation/stage.ts";
 import type { LoansLine, Twins } from "../recording.ts";
-import type { AssetSite } from "../stage/assets.ts";
-import { askChain, openRpcOn } from "../stage/rpc.ts";
+import type { AssetSite } from "../../local-chain/assets.ts";
+import { askChain, openRpcOn } from "../../local-chain/rpc.ts";
 import type { AavePool } from "./aave-pool.ts";
 import { createChanceJudge } from "./loan-chances.ts";
 

@@ -7,7 +7,7 @@ import { COLLATERALS, worstOfNextDay } from "../../simulation/price-path.ts";
 import type { Collateral, PricePath } from "../../simulation/price-path.ts";
 import { isHeard } from "../recording.ts";
 import type { Common, Hour, RunLine } from "../recording.ts";
-import type { Seat } from "../stage/assets.ts";
+import type { Seat } from "../../local-chain/assets.ts";
 import type { KeeperSum } from "./keeper.ts";
 import type { Sale } from "./sales.ts";
 import { listUnsent } from "./unsent.ts";

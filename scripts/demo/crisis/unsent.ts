@@ -1,7 +1,7 @@
 import { RAISE_FEE_CAP } from "../../../committee/chain/fee-cap.ts";
 import { formatHour } from "../../market-data/hours.ts";
-import type { Committee } from "../stage/committee.ts";
-import type { NodeEvent } from "../stage/members.ts";
+import type { Committee } from "../../local-chain/committee.ts";
+import type { NodeEvent } from "../../local-chain/members.ts";
 
 /** Something that was due in a round, and that a node could not send because of the endpoint's cap on fees. */
 export interface Unsent {

@@ -7,13 +7,13 @@ import type {
 } from "../../../types/ethers-contracts/index.ts";
 import { deployAaveMarket } from "../../deploy/aave-market.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
-import { handOverAave } from "../../deploy/aave-roles.ts";
+import { handOverAave } from "../../protocols/aave/roles.ts";
 import { deployGovernance } from "../../deploy/governance.ts";
 import type { GovernanceParameters } from "../../deploy/governance.ts";
-import { addressOf, deployerOf } from "../../deploy/plan.ts";
-import { guardMarket, toAnswer } from "../stage/assets.ts";
-import type { AssetSite, Site } from "../stage/assets.ts";
-import type { Connection, Send } from "../stage/chain.ts";
+import { addressOf, deployerOf } from "../../deploy/engine/plan.ts";
+import { guardMarket, toAnswer } from "../../local-chain/assets.ts";
+import type { AssetSite, Site } from "../../local-chain/assets.ts";
+import type { Connection, Send } from "../../local-chain/chain.ts";
 import { VOTE_USD } from "./result.ts";
 import type { DaoHour, DaoName, Holdings } from "./result.ts";
 

@@ -3,10 +3,10 @@ import type { AtomicBundle, DemoToken } from "../../../types/ethers-contracts/in
 import { deployAaveMarket } from "../../deploy/aave-market.ts";
 import type { AaveMarket } from "../../deploy/aave-market.ts";
 import type { DeploymentParameters } from "../../deploy/parameters.ts";
-import { addressOf, callOf } from "../../deploy/plan.ts";
-import type { Call } from "../../deploy/plan.ts";
-import { toAnswer } from "../stage/assets.ts";
-import type { AssetSite } from "../stage/assets.ts";
+import { addressOf, callOf } from "../../deploy/engine/plan.ts";
+import type { Call } from "../../deploy/engine/plan.ts";
+import { toAnswer } from "../../local-chain/assets.ts";
+import type { AssetSite } from "../../local-chain/assets.ts";
 import { pricesOf } from "./stories.ts";
 import type { Story } from "./stories.ts";
 

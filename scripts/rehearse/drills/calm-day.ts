@@ -2,8 +2,8 @@
 import { formatEther, formatUnits, parseUnits, toQuantity } from "ethers";
 import { count, listed } from "../../assess/words.ts";
 import { startProgress } from "../../command-line/terminal.ts";
-import { estimateCommitteeGas } from "../../deploy/bill.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import { estimateCommitteeGas } from "../../deploy/targets/pool/bill.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import type { System } from "../../fork/system.ts";
 import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
 import { NO_POOL, RUNG_WORDS, withNodes } from "../stage.ts";

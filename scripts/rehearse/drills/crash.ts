@@ -2,7 +2,7 @@
 import { percent } from "../../../committee/lib/words.ts";
 import { listed } from "../../assess/words.ts";
 import { say, startProgress } from "../../command-line/terminal.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { listReturns } from "../../fork/market.ts";
 import type { Feed } from "../../fork/links.ts";
 import type { HourlyChange } from "../../fork/market.ts";

@@ -1,7 +1,7 @@
 // Lets real nodes score some hours, and notes hour by hour what steward and guardian make of them.
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { percent } from "../../../committee/lib/words.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
 import { readTerms } from "../stage.ts";

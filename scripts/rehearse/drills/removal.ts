@@ -1,8 +1,8 @@
 // Acts as the pool's owner, who wants Breakwater gone: takes its roles, and undoes all that it may have changed.
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { listed, several } from "../../assess/words.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
-import { addressOf, callOf } from "../../deploy/plan.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
+import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
 import { HOUR_S } from "../../market-data/hours.ts";

@@ -6,7 +6,7 @@ import type { Loan } from "../../../committee/pool/loan.ts";
 import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import { listDisputed } from "../../../committee/pool/reader.ts";
 import { listed, several } from "../../assess/words.ts";
-import { RUNG_NAMES } from "../../deploy/policies.ts";
+import { RUNG_NAMES } from "../../deploy/schemas/policies.ts";
 import type { ForkPool } from "../../fork/loans.ts";
 import type { System } from "../../fork/system.ts";
 import { openTester } from "../lenders/tester.ts";

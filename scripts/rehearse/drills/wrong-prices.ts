@@ -2,7 +2,7 @@
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { percent } from "../../../committee/lib/words.ts";
 import { listed, several, usd } from "../../assess/words.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { FREEZE, readRung } from "../../fork/freeze.ts";
 import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../../committee/pool/aave/abi.ts";
 import type { Configuration } from "../../../committee/pool/aave/abi.ts";
 import { readOptionalViews } from "../../../committee/chain/views.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import type { Transaction } from "../../fork/chain.ts";
 import type { System } from "../../fork/system.ts";
 import type { Lender, Setting } from "./types.ts";

@@ -4,8 +4,8 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { cometAbi, settingsAbi } from "../../../committee/pool/comet/abi.ts";
 import { OF_POOL, flagsAbi, listBits } from "../../../committee/pool/comet/fine-pauses.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
-import { addressOf } from "../../deploy/plan.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
+import { addressOf } from "../../deploy/engine/plan.ts";
 import type { System } from "../../fork/system.ts";
 import type { Lender, Setting } from "./types.ts";
 

@@ -11,8 +11,8 @@ import {
   venusAbi,
 } from "../../../committee/pool/compound-v2/abi.ts";
 import { somebody } from "../../../committee/pool/protocol.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
-import { addressOf } from "../../deploy/plan.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
+import { addressOf } from "../../deploy/engine/plan.ts";
 import type { Fork, Transaction } from "../../fork/chain.ts";
 import type { System } from "../../fork/system.ts";
 import type { Lender, Setting } from "./types.ts";

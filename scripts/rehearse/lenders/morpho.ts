@@ -5,7 +5,7 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { blueAbi } from "../../../committee/pool/morpho/abi.ts";
 import { askVault } from "../../../committee/pool/morpho/vault.ts";
 import type { Vault, VaultMarket } from "../../../committee/pool/morpho/vault.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { DevError } from "../../dev/ports.ts";
 import type { Fork } from "../../fork/chain.ts";
 import type { System } from "../../fork/system.ts";

@@ -7,7 +7,7 @@ import type { ProtocolName } from "../../../committee/pool/protocols.ts";
 import { usdOf } from "../../../committee/pool/reader.ts";
 import type { Priced } from "../../../committee/pool/reader.ts";
 import { usd as formatUsd } from "../../assess/words.ts";
-import type { OpenDeployment } from "../../deploy/open.ts";
+import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import type { Transaction } from "../../fork/chain.ts";
 import type { System } from "../../fork/system.ts";
 import { openAave } from "./aave.ts";

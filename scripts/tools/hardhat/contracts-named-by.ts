@@ -22,9 +22,10 @@ const NOT_DEPLOYED: Readonly<Record<string, RegExp>> = {
   core: new RegExp(`^(?:${GOVERNANCE}|${OTHER_PROTOCOLS}|${UNUSED_HOOKS}|Success.*)$`),
 };
 
-/** Few runs of a command replace a contract, so scripts/deploy/replaced.ts has the successors compiled when one does. */
+/** Few runs of a command replace a contract, so scripts/deploy/targets/replacement/standing.ts has the successors compiled when one does. */
 const isCompiledLater = (entry: string, name: string): boolean =>
-  /^Success(?:or|ions)/.test(name) && /^scripts\/(?!tools\/|deploy\/replaced\.ts)/.test(entry);
+  /^Success(?:or|ions)/.test(name) &&
+  /^scripts\/(?!tools\/|deploy\/targets\/replacement\/standing\.ts)/.test(entry);
 
 /** The file and everything that it imports from this repository, types included. */
 function withImports(entry: string, found = new Set<string>()): ReadonlySet<string> {

@@ -1,8 +1,8 @@
 // The compiled contracts of the package `breakwater`.
 import { basename } from "node:path";
-import { namesOfImmutables, readArtifact } from "../../deploy/artifacts.ts";
-import type { Artifact, BuildInfo } from "../../deploy/artifacts.ts";
-import { verificationInput } from "../../deploy/record.ts";
+import { namesOfImmutables, readArtifact } from "../../deploy/engine/artifacts.ts";
+import type { Artifact, BuildInfo } from "../../deploy/engine/artifacts.ts";
+import { verificationInput } from "../../deploy/engine/record.ts";
 import { findFiles, read } from "./sources.ts";
 import type { Write } from "./sources.ts";
 import type { ThirdPartyUse } from "./third-party.ts";

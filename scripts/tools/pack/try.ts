@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { freePorts } from "../../demo/stage/members.ts";
+import { freePorts } from "../../local-chain/members.ts";
 import { AS_IN_A_TERMINAL, INSTALL, installExample } from "./example.ts";
 import { main as pack } from "./main.ts";
 import { Project } from "./project.ts";

@@ -1,7 +1,7 @@
 import { basename } from "node:path";
-import { readArtifact } from "../../deploy/artifacts.ts";
-import type { Artifact } from "../../deploy/artifacts.ts";
-import { findReadAtCreation } from "../../deploy/read-at-creation.ts";
+import { readArtifact } from "../../deploy/engine/artifacts.ts";
+import type { Artifact } from "../../deploy/engine/artifacts.ts";
+import { findReadAtCreation } from "../../deploy/checks/read-at-creation.ts";
 import { RECOGNISED, takeFingerprint } from "../generate/fingerprints.ts";
 import { findFiles, read } from "../pack/sources.ts";
 import type { RecordedContract, Release } from "./records.ts";

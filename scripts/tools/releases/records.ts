@@ -2,7 +2,7 @@
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Fingerprint } from "../../../committee/proposals/fingerprint.ts";
-import type { Artifact } from "../../deploy/artifacts.ts";
+import type { Artifact } from "../../deploy/engine/artifacts.ts";
 import { ProveError } from "../prove/errors.ts";
 import type { Surface } from "../prove/snapshots/released.ts";
 

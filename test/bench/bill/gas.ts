@@ -1,8 +1,8 @@
 // Plays calm hours, and adds up the gas of the nodes' transactions.
 import { readJsonFile } from "../../../committee/lib/json-file.ts";
-import { STALL_MS } from "../../../scripts/demo/stage/members.ts";
-import type { DeploymentRecord } from "../../../scripts/deploy/record.ts";
-import { HOUR_S } from "../../../scripts/deploy/test-hours.ts";
+import { STALL_MS } from "../../../scripts/local-chain/members.ts";
+import type { DeploymentRecord } from "../../../scripts/deploy/engine/record.ts";
+import { HOUR_S } from "../../../scripts/deploy/test-chain/hours.ts";
 import { RECORD_FILE } from "../../../scripts/dev/deployment.ts";
 import type { RunningNode } from "../../../scripts/dev/nodes.ts";
 import { awaitEvent, withNodes } from "./committee.ts";

@@ -1,9 +1,9 @@
 // Counts the requests of nodes with the default timing, in real time, and scales them to a day.
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity } from "ethers";
-import { holdingHead, serveRpc, sharingAnswers } from "../../../scripts/demo/stage/rpc.ts";
-import type { RpcSource } from "../../../scripts/demo/stage/rpc.ts";
-import { HOUR_S } from "../../../scripts/deploy/test-hours.ts";
+import { holdingHead, serveRpc, sharingAnswers } from "../../../scripts/local-chain/rpc.ts";
+import type { RpcSource } from "../../../scripts/local-chain/rpc.ts";
+import { HOUR_S } from "../../../scripts/deploy/test-chain/hours.ts";
 import { KEEPER } from "../../../scripts/dev/accounts.ts";
 import { writeKey } from "../../../scripts/dev/deployment.ts";
 import { awaitEvent, withNodes } from "./committee.ts";

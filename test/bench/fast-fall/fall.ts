@@ -1,5 +1,5 @@
 import { MaxUint256, SigningKey, Wallet, id, toQuantity } from "ethers";
-import { askChain } from "../../../scripts/demo/stage/rpc.ts";
+import { askChain } from "../../../scripts/local-chain/rpc.ts";
 import { aFeeCap } from "../../committee/jobs/deleverager/aFeeCap.ts";
 import { aSteppedKeeper } from "../../committee/jobs/deleverager/aSteppedKeeper.ts";
 import { openBait, openDecoy } from "../../committee/jobs/deleverager/strangers.ts";

@@ -11,8 +11,8 @@ import { readCommandLine } from "../../../committee/commands/arguments.ts";
 import type { InputOf } from "../../../committee/commands/arguments.ts";
 import { explain } from "../../../committee/commands/explain.ts";
 import { verify } from "../../../committee/commands/verify.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../../scripts/local-chain/rpc.ts";
 import { aReport, mineNextRound } from "../../fixtures/aReport.ts";
 import type { ReportOptions } from "../../fixtures/aReport.ts";
 import {

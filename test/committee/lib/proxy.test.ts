@@ -9,8 +9,8 @@ import { systemClock } from "../../../committee/lib/clock.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { findProxy } from "../../../committee/lib/proxy.ts";
 import { post } from "../../../committee/alerts/post.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../../scripts/local-chain/rpc.ts";
 
 const { signal } = new AbortController();
 const VARIABLES = ["http_proxy", "https_proxy", "all_proxy", "no_proxy"].flatMap((name) => [

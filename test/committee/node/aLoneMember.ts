@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { network } from "hardhat";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { deployCommitteeChain, gasKey } from "../../fixtures/committee/aCommittee.ts";
 import { createTransportKey } from "../../fixtures/committee/newKeys.ts";
 import { MODELS, installModels, modelFolders } from "../../fixtures/committee/shippedModels.ts";

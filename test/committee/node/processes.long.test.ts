@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { network } from "hardhat";
 import { verify } from "../../../committee/commands/verify.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../../scripts/local-chain/rpc.ts";
 import {
   beginNextHour,
   deployCommitteeChain,

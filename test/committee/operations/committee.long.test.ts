@@ -13,7 +13,7 @@ import { systemClock } from "../../../committee/lib/clock.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { RemoteKey } from "../../../committee/lib/keys/keys.ts";
 import type { RunningNode } from "../../../committee/node/node.ts";
-import { freePorts } from "../../../scripts/demo/stage/members.ts";
+import { freePorts } from "../../../scripts/local-chain/members.ts";
 import { startAnvil } from "../../fixtures/anvil.ts";
 import { eventually, gasKey, startMember, statusOf } from "../../fixtures/committee/aCommittee.ts";
 import {

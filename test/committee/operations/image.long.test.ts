@@ -6,8 +6,8 @@ import { basename, dirname, join, relative } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { modelFolder, modelNames, readManifest } from "../../../committee/scoring/inference/manifest.ts";
-import { freePorts } from "../../../scripts/demo/stage/members.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { freePorts } from "../../../scripts/local-chain/members.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { deployCommitteeChain, eventually } from "../../fixtures/committee/aCommittee.ts";
 import { activateModel, someMembers } from "../../fixtures/deployOracle.ts";
 

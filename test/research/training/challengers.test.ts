@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { FEATURE_COUNT } from "../../../committee/scoring/features/schema.ts";
 import { loadModel, readVerifiedModel } from "../../../committee/scoring/inference/model.ts";
 import { openRuntime } from "../../../committee/scoring/inference/runtime.ts";
-import { readModels } from "../../../scripts/demo/stage/members.ts";
+import { readModels } from "../../../scripts/local-chain/members.ts";
 import {
   CHALLENGERS_FOLDER,
   readForecasters,

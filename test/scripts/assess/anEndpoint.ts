@@ -1,5 +1,5 @@
 import type { EthereumProvider } from "hardhat/types/providers";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 
 export interface Request {
   readonly method: string;

@@ -3,7 +3,7 @@ import { FileError } from "../../../committee/lib/text-file.ts";
 import { DemoError, EXIT } from "../../../scripts/demo/arguments.ts";
 import { reconstruct } from "../../../scripts/simulation/reconstruct.ts";
 import { choosePlot, roundsOf } from "../../../scripts/demo/crisis.ts";
-import { readModels, trainingNote } from "../../../scripts/demo/stage/members.ts";
+import { readModels, trainingNote } from "../../../scripts/local-chain/members.ts";
 import { checkScenario, loadScenario, scenarioNames } from "../../../scripts/simulation/scenario.ts";
 
 describe("embedded scenarios", () => {

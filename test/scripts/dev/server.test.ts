@@ -8,8 +8,8 @@ import { WebSocket } from "ws";
 import type { StatusServer } from "../../../committee/lib/http-server.ts";
 import { bundlePage } from "../../../committee/page/bundle.ts";
 import { startPage } from "../../../committee/page/listener.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
-import type { RpcServer } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../../scripts/local-chain/rpc.ts";
 import { DEVELOPER, VISITOR } from "../../../scripts/dev/accounts.ts";
 import { startServer } from "../../../scripts/dev/server.ts";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { messageOf } from "../../../committee/lib/errors.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { openSourceEndpoint } from "../../../scripts/fork/endpoint.ts";
 import { Source } from "../../../scripts/fork/source.ts";
 import { toRpcSource } from "../../../scripts/fork/views.ts";

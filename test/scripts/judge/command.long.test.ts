@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { addEvidence } from "../../../scripts/deploy/model-evidence.ts";
-import type { Witness } from "../../../scripts/deploy/model-evidence.ts";
-import { describeTrial } from "../../../scripts/deploy/model-proposals.ts";
+import { addEvidence } from "../../../scripts/deploy/targets/change/model-evidence.ts";
+import type { Witness } from "../../../scripts/deploy/targets/change/model-evidence.ts";
+import { describeTrial } from "../../../scripts/deploy/targets/change/model-proposals.ts";
 import { readNamedModel } from "../../../scripts/judge/models.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { USUAL_CHANCES, readFullCard, runJudge, writePrices, writeStretched } from "./fixtures.ts";

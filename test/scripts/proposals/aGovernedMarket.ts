@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Wallet, id, parseEther, zeroPadValue } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { STORIES, aLendingPool } from "../../committee/pool/aLendingPool.ts";
 import { deployGovernance } from "../../fixtures/deployGovernance.ts";
 import { deployOracle } from "../../fixtures/deployOracle.ts";

@@ -82,7 +82,7 @@ describe("A rehearsal fails", function () {
       chain,
       { canceller },
       {
-        file: "scripts/deploy/quorum-check.ts",
+        file: "scripts/deploy/targets/gate/quorum-check.ts",
         right: "mayRefuse && fault !== null",
         wrong: "false",
       },

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { network } from "hardhat";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import type { DrillName, DrillReport } from "../../../scripts/rehearse/types.ts";
 import type { ReplayFeed } from "../../../types/ethers-contracts/index.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";

@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { serveRpc } from "../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { aPoolWithALoan } from "../../fixtures/adapters/compoundV2World.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";

@@ -1,7 +1,7 @@
 import { id, toQuantity } from "ethers";
 import type { Transaction } from "ethers";
 import type { EthereumProvider } from "hardhat/types/providers";
-import { sharingAnswers } from "../../../scripts/demo/stage/rpc.ts";
+import { sharingAnswers } from "../../../scripts/local-chain/rpc.ts";
 import { BLOCK_SECONDS } from "./plan.ts";
 
 export const GWEI = 10n ** 9n;

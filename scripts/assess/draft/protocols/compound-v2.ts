@@ -9,7 +9,7 @@ import type { Market } from "../../../../committee/pool/compound-v2/markets.ts";
 import { stopOf } from "../../../../committee/pool/compound-v2/switches.ts";
 import { addressAt } from "../../../../committee/pool/gauge.ts";
 import { inBps } from "../../../../committee/pool/probes.ts";
-import { COMPTROLLER } from "../../../deploy/compound-v2-pool.ts";
+import { COMPTROLLER } from "../../../protocols/compound-v2/pool.ts";
 import type { ReadMarket } from "../market.ts";
 import type { EMode, Reserve } from "../reserves.ts";
 import { listPlainReserves } from "./reserve.ts";

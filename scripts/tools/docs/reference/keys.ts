@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { configSchema } from "../../../../committee/config.ts";
-import { schema as gateSchema } from "../../../deploy/gate-parameters.ts";
+import { schema as gateSchema } from "../../../deploy/schemas/gate.ts";
 import { schema as parametersSchema } from "../../../deploy/network-parameters.ts";
 import { pageTable } from "../block.ts";
 import { DEPLOYMENT_SECTIONS, GATE_SECTION } from "./deployment-keys.ts";

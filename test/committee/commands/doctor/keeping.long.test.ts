@@ -10,7 +10,7 @@ import { pinnedAt } from "../../../../committee/chain/chain-reader.ts";
 import type { KeepingState } from "../../../../committee/jobs/ledger/ledger-keeper.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { MARKET_KIND, readRoster } from "../../../../committee/chain/roster.ts";
-import { serveRpc } from "../../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { aMirror, followCommittee } from "../../../fixtures/aMirror.ts";
 import { aReport, mineNextRound } from "../../../fixtures/aReport.ts";

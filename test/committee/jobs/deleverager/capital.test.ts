@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { MaxUint256, Wallet } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../../committee/chain/errors.ts";
-import { askChain } from "../../../../scripts/demo/stage/rpc.ts";
+import { askChain } from "../../../../scripts/local-chain/rpc.ts";
 import { USDC } from "../../../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../../../fixtures/nearly.ts";
 import { KEEPER, KEEPER_KEY, aKeeper, deployKept, deploySelling, openLoans } from "./aKeeper.ts";

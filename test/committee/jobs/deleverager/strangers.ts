@@ -1,6 +1,6 @@
 import { id, parseEther } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
-import { askChain } from "../../../../scripts/demo/stage/rpc.ts";
+import { askChain } from "../../../../scripts/local-chain/rpc.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { deployDeleverager } from "../../../fixtures/deployDeleverager.ts";
 import type { Exchange } from "./anExchange.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
-import { askChain, findFineSteps, roundByAdapter } from "../../../../scripts/deploy/fine-steps.ts";
+import { askChain, findFineSteps, roundByAdapter } from "../../../../scripts/deploy/checks/fine-steps.ts";
 import { THRESHOLD_RULE, aFullPolicy } from "../../../fixtures/aFullPolicy.ts";
 import { deployHooksOn } from "../../../fixtures/adapters/hooks.ts";
 import { CALM, STORM, startHookRounds } from "../../../fixtures/committee/hookRounds.ts";

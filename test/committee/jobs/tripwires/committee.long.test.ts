@@ -17,7 +17,7 @@ import { reasonHashOf, serialiseOrder, signOrder } from "../../../../committee/c
 import { verifyOrder } from "../../../../committee/commands/verify-order.ts";
 import { verify } from "../../../../committee/commands/verify.ts";
 import type { PageState } from "../../../../committee/page/types.ts";
-import { serveRpc } from "../../../../scripts/demo/stage/rpc.ts";
+import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
 import { eventually, memberConfig } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { createHookCaller } from "../../../../scripts/demo/crisis/hooks.ts";
-import { holdGasPrice } from "../../../../scripts/demo/stage/gas.ts";
+import { holdGasPrice } from "../../../../scripts/local-chain/gas.ts";
 import { RAMP, aFullPolicy } from "../../../fixtures/aFullPolicy.ts";
 import { aCollateralState, assetAt, deployHooks } from "../../../fixtures/deployHooks.ts";
 

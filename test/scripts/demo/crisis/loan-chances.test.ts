@@ -3,7 +3,7 @@ import type { AtBlock } from "../../../../committee/page/borrower/loans.ts";
 import type { Position } from "../../../../committee/page/borrower/position.ts";
 import { choosePlot } from "../../../../scripts/demo/crisis.ts";
 import { createChanceJudge } from "../../../../scripts/demo/crisis/loan-chances.ts";
-import { readModels } from "../../../../scripts/demo/stage/members.ts";
+import { readModels } from "../../../../scripts/local-chain/members.ts";
 import { byCollateral, drawdown24h } from "../../../../scripts/simulation/price-path.ts";
 
 describe("The chances of the demo's recorded loans", () => {

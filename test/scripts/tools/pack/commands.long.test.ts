@@ -3,7 +3,7 @@ import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { BuildInfo } from "../../../../scripts/deploy/artifacts.ts";
+import type { BuildInfo } from "../../../../scripts/deploy/engine/artifacts.ts";
 import { writeCommands } from "../../../../scripts/tools/pack/commands.ts";
 import { INSTALL } from "../../../../scripts/tools/pack/example.ts";
 import { PUBLIC_MODULES, readReleasedModules } from "../../../../scripts/tools/pack/modules.ts";

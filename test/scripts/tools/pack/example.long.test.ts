@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import type { PageState } from "../../../../committee/page/types.ts";
-import { freePorts } from "../../../../scripts/demo/stage/members.ts";
+import { freePorts } from "../../../../scripts/local-chain/members.ts";
 import { INSTALL, installExample } from "../../../../scripts/tools/pack/example.ts";
 import { main as pack } from "../../../../scripts/tools/pack/main.ts";
 import type { Project } from "../../../../scripts/tools/pack/project.ts";

@@ -8,7 +8,7 @@ import { modelFolder, readManifest } from "../../../../../committee/scoring/infe
 import type { ModelManifest } from "../../../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../../../committee/scoring/inference/model.ts";
 import { probabilityAt, toScoreBps } from "../../../../../committee/scoring/inference/score.ts";
-import { readModels, trainingNote } from "../../../../../scripts/demo/stage/members.ts";
+import { readModels, trainingNote } from "../../../../../scripts/local-chain/members.ts";
 import { startCommand } from "../../../../fixtures/committee/aProcess.ts";
 import { editManifest } from "../../../scoring/inference/fixtures.ts";
 import { SCIKIT_LEARN_FILE, aFile, aNode, aValue, examine, useFolder } from "./fixtures.ts";

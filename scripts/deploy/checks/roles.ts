@@ -1,0 +1,114 @@
+import { ZeroAddress, ZeroHash, dataSlice, getAddress, id as hashOfText } from "ethers";
+import type { Committee } from "../../../types/ethers-contracts/index.ts";
+import { readAllLogs } from "../../../committee/chain/logs.ts";
+import type { Rpc } from "../../../committee/chain/rpc.ts";
+import type { AnyBreakwater } from "../targets/pool/plan.ts";
+import type { MarketInput } from "../targets/pool/core.ts";
+import { addressOf } from "../engine/plan.ts";
+import type { Plan, Step } from "../engine/plan.ts";
+import type { Replacement } from "../targets/replacement/standing.ts";
+
+export interface CheckInput extends Omit<MarketInput, "market"> {
+  readonly plan: Plan;
+  readonly breakwater: AnyBreakwater;
+  readonly deployer: string;
+  readonly proposers: readonly string[];
+  readonly fromBlock: number;
+  readonly rpc: Pick<Rpc, "send">;
+  readonly replacing?: { readonly replacements: readonly Replacement[] } | null;
+  /** They take their roles from the adapters that were replaced. */
+  readonly revocations?: readonly Step[];
+}
+
+type EventSource = Pick<CheckInput, "rpc" | "fromBlock">;
+
+type Holders = Readonly<Record<string, readonly string[]>>;
+
+/** Who should hold which role of which contract; nobody holds any other. */
+export const reviewedRoles = ({
+  breakwater: { timelock, court, ledger, governance, canceller },
+  proposers: listed,
+  brake = ZeroAddress,
+}: CheckInput): Readonly<Record<string, Holders>> => {
+  const proposers = governance === null ? listed : [...listed, governance.governor];
+  const dao = [addressOf(timelock)];
+  const daoAndBrake = brake === ZeroAddress ? dao : [...dao, brake];
+  const registrar = canceller === null ? dao : [canceller.timelock];
+  const courts = [addressOf(court)];
+  const governed = { DEFAULT_ADMIN_ROLE: dao, CONFIGURATOR_ROLE: dao };
+  return {
+    TimelockController: {
+      DEFAULT_ADMIN_ROLE: dao,
+      PROPOSER_ROLE: proposers,
+      CANCELLER_ROLE: proposers,
+      EXECUTOR_ROLE: [ZeroAddress],
+    },
+    ModelRegistry: { ...governed, REVOKER_ROLE: daoAndBrake },
+    MemberBonds: { ...governed, REVOKER_ROLE: dao, SLASHER_ROLE: courts },
+    Committee: { ...governed, REVOKER_ROLE: [...daoAndBrake, ...courts], WEIGHER_ROLE: [addressOf(ledger)] },
+    RiskOracle: { ...governed, REVOKER_ROLE: dao },
+    CollateralSteward: { ...governed, DISABLER_ROLE: daoAndBrake, CANCELLER_ROLE: daoAndBrake },
+    PauseGuardian: { ...governed, DISABLER_ROLE: daoAndBrake },
+    TrailingCaps: { ...governed, DISABLER_ROLE: daoAndBrake },
+    Deleverager: { ...governed, DISABLER_ROLE: daoAndBrake },
+    ProposalOracle: {
+      DEFAULT_ADMIN_ROLE: registrar,
+      CONFIGURATOR_ROLE: registrar,
+      REVOKER_ROLE: brake === ZeroAddress ? registrar : [...registrar, brake],
+    },
+    RiskParameterFeed: { ...governed, REVOKER_ROLE: daoAndBrake },
+  };
+};
+
+const SIGNAL = new AbortController().signal;
+
+/** Events since the deployment whose first topic is one of these signatures. */
+export const eventsOf = async ({ rpc, fromBlock }: EventSource, address: string, ...events: string[]) => {
+  const head = BigInt((await rpc.send("eth_blockNumber", [], SIGNAL)) as string);
+  const topics = [events.map(hashOfText)];
+  return readAllLogs(rpc, { address, topics }, BigInt(fromBlock), head, SIGNAL);
+};
+
+export const hashOf = (role: string): string => (role === "DEFAULT_ADMIN_ROLE" ? ZeroHash : hashOfText(role));
+
+export const checkRoles = async (
+  input: CheckInput,
+  contract: Committee,
+  reviewed: Holders,
+): Promise<readonly string[]> => {
+  const names = new Map(
+    Object.values(reviewedRoles(input))
+      .flatMap((holders) => Object.keys(holders))
+      .concat("SUCCESSOR_ROLE")
+      .map((name) => [hashOf(name), name]),
+  );
+  return (await roleDifferences(input, contract, reviewed)).map(
+    ({ role, holder, holds }) => `${holder} ${holds ? "holds" : "does not hold"} ${names.get(role) ?? role}`,
+  );
+};
+
+/** Every account that was ever granted a role, and holds it still, beside who should. */
+export const roleDifferences = async (input: EventSource, contract: Committee, reviewed: Holders) => {
+  const logs = await eventsOf(
+    input,
+    addressOf(contract),
+    "RoleGranted(bytes32,address,address)",
+    "RoleRevoked(bytes32,address,address)",
+  );
+  const granted = logs.map(
+    ({ topics: [, role = "", account = ""] }) => `${role} ${getAddress(dataSlice(account, 12))}`,
+  );
+  const expected = new Set(
+    Object.entries(reviewed).flatMap(([name, holders]) =>
+      holders.map((holder) => `${hashOf(name)} ${getAddress(holder)}`),
+    ),
+  );
+  const found = await Promise.all(
+    [...new Set([...granted, ...expected])].map(async (pair) => {
+      const [role = "", holder = ""] = pair.split(" ");
+      const holds = await contract.hasRole(role, holder);
+      return holds === expected.has(pair) ? [] : [{ role, holder, holds }];
+    }),
+  );
+  return found.flat();
+};

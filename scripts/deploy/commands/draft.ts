@@ -1,0 +1,75 @@
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { getAddress } from "ethers";
+import { readMember } from "../../../committee/commands/keys.ts";
+import { cancellerSchema, toCancellerTerms } from "../schemas/canceller.ts";
+import { openCanceller } from "../targets/gate/canceller/open.ts";
+import { DeployError, openChain } from "../engine/chain.ts";
+import type { draftCommand, InputOf } from "./options.ts";
+import { readExistingDao } from "../targets/gate/dao/check-governor.ts";
+import { parseGateParameters } from "../schemas/gate.ts";
+import { findDefaultRounds } from "../targets/gate/rounds.ts";
+import { describeSecondGate, readCancellers } from "../targets/gate/canceller/others.ts";
+import { ParametersError } from "../parameters.ts";
+import { readPast } from "../targets/gate/past/read.ts";
+import type { PastInput } from "../targets/gate/past/read.ts";
+import { REQUEST_LIMITS } from "../targets/gate/past/request-limit.ts";
+import { adviseOnElevated, describePast } from "../targets/gate/past/words.ts";
+import { Plan } from "../engine/plan.ts";
+import { findDefaultWindow } from "../targets/gate/score-window.ts";
+import { say } from "../targets/pool/target.ts";
+
+async function showPast(input: PastInput): Promise<void> {
+  say(`Reading the DAO's past, with at most ${REQUEST_LIMITS.total.toLocaleString("en")} requests.`);
+  const past = await readPast(input);
+  say(`\n${describePast(past, input.terms)}\n`);
+
+  const advice = past && adviseOnElevated(past, input.terms);
+  if (advice !== null) say(`${advice}\n`);
+}
+
+/** Writes the parameters of a gate for this governor, unless `deploy` would refuse them. */
+export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCommand>): Promise<void> {
+  if (existsSync(out))
+    throw new DeployError(`${out} exists: give --out a new file, or move the old one away.`);
+
+  const members = memberFiles.map((file) => ({ signer: getAddress(readMember(file).signer) }));
+  const governor = getAddress(given.governor.toLowerCase());
+  const chain = await openChain(rpc);
+  const reader = new Plan(chain.provider, "draft");
+  const dao = await readExistingDao(reader, governor);
+  const oracle = await findDefaultRounds(chain, dao);
+
+  const second = describeSecondGate((await readCancellers(chain, reader, dao)).found, null);
+  if (second !== null) throw new ParametersError(second);
+
+  // The governor's first block is left to `deploy`, which asks for it where the endpoint cannot tell.
+  const canceller = cancellerSchema.parse({ governor, fromBlock: 0 });
+  const reviewed = { canceller, brake: undefined, parameters: { oracle } };
+  const gate = await openCanceller({ chain, reader, reviewed, record: undefined, known: {}, isLive: false });
+  const notices = (await gate?.listNotices()) ?? [];
+
+  const { risk, limits } = canceller;
+  const json = {
+    chainId: chain.chainId,
+    canceller: { governor, risk, limits },
+    oracle,
+    committee: { members },
+  };
+  if (members.length > 0) parseGateParameters(out, json);
+
+  mkdirSync(dirname(out), { recursive: true });
+  writeFileSync(out, `${JSON.stringify(json, null, 2)}\n`, { flag: "wx" });
+
+  say(`The gate fits ${dao.name}. Its committee scores proposals every ${oracle.roundLength} seconds.`);
+  for (const notice of notices) say(notice);
+
+  const terms = toCancellerTerms(canceller, findDefaultWindow(dao, undefined));
+  await showPast({ chain, dao, terms, roundLength: oracle.roundLength, fromBlock: 0 });
+
+  say(
+    members.length > 0
+      ? `Review ${out}, and see the plan: npx breakwater deploy --parameters ${out} --rpc URL`
+      : `${out} has no members yet: add four or more to committee.members, each as { "signer": ADDRESS } from its member.json.`,
+  );
+}

@@ -1,0 +1,113 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { Wallet, getAddress, parseUnits } from "ethers";
+import { modelNames } from "../../../committee/scoring/inference/manifest.ts";
+import { readMember } from "../../../committee/commands/keys.ts";
+import { claimFile } from "../../command-line/claim.ts";
+import { planAaveMarket } from "../aave-market.ts";
+import type { AaveMarket } from "../aave-market.ts";
+import { handOverSteps } from "../../protocols/aave/roles.ts";
+import { fitToCommittee } from "../bounds.ts";
+import { DeployError, createSender, isLocal, openChain, readKey } from "../engine/chain.ts";
+import type { InputOf, marketCommand } from "./options.ts";
+import { ensureCreate2Factory } from "../engine/create2-factory.ts";
+import { planDemoAssets } from "../demo-assets.ts";
+import { fund, provideMulticall } from "../test-chain/setup.ts";
+import { readParameters } from "../parameters.ts";
+import type { DeploymentParameters } from "../parameters.ts";
+import { Plan, callOf, carryOut, openSteps, stepOf } from "../engine/plan.ts";
+import { explainWith } from "../engine/record.ts";
+import { planPrices } from "../test-chain/prices.ts";
+
+export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
+  process.stdout.write(await createTestMarket(args, await readParameters("localhost")));
+}
+
+/** Puts the market there, and writes the parameters of a Breakwater for it. Resolves with what to tell the user. */
+export async function createTestMarket(
+  args: InputOf<typeof marketCommand>,
+  parameters: DeploymentParameters,
+): Promise<string> {
+  const nodes = args.memberFiles.map(readMember);
+  const signers = [...(args.signers ?? []), ...nodes.map(({ signer }) => signer)];
+  const members = signers.map((signer) => getAddress(signer.toLowerCase()));
+  if (new Set(members).size < Math.max(4, members.length))
+    throw new DeployError("A committee takes four different members or more: name the member.json of each.");
+  const file = join("deployments/parameters", `${args.name}.json`);
+  // A copy of what the last run wrote tells whether somebody has edited the file since.
+  const copy = join(".breakwater", "markets", `${args.name}.json`);
+  const isOurs = (text: string): boolean => existsSync(copy) && readFileSync(copy, "latin1") === text;
+  claimFile(file, isOurs, "delete it, or give another --name");
+  const key = await readKey(args.key, args["password-file"]);
+  const chain = await openChain(args.rpc);
+  if (!(await isLocal(chain))) {
+    throw new DeployError(
+      `Chain ${chain.chainId} is no local chain: its tokens and feeds would be worth nothing.`,
+    );
+  }
+  const { provider } = chain;
+  const wallet = new Wallet(key, provider);
+  await fund(provider, wallet.address);
+  await ensureCreate2Factory(wallet);
+  const plan = new Plan(provider, args.name);
+  const sender = createSender(key, chain, explainWith(plan));
+  const assets = planDemoAssets(plan, parameters, wallet.address);
+  // The first block of `geth --dev` has the time 0, and another follows only if the account had to be funded.
+  const now = (await provider.getBlock("latest"))?.timestamp || Math.floor(Date.now() / 1_000) - 1;
+  planPrices(plan, assets.feeds, now);
+  planTokens(plan, parameters, assets.tokens, wallet.address);
+  const market = planAaveMarket(plan, { id: args.name, ...assets, parameters }, wallet.address);
+  const handOver = handOverSteps(market, { deployer: wallet.address, timelock: getAddress(args.owner) });
+  // The last of these ends rights that the steps before it need: where it is done, all are.
+  if ((await openSteps(handOver.slice(-1))).length > 0) await carryOut([...plan.steps, ...handOver], sender);
+  const owner = await market.provider.getACLAdmin();
+  await carryOut(await provideMulticall(provider), sender);
+  for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);
+  const text = fileFor(parameters, market, { chainId: chain.chainId, owner, members });
+  for (const path of [file, copy]) {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, `${JSON.stringify(text, null, 2)}\n`);
+  }
+  return `The market at ${market.providerAddress} is ${owner}'s. ${file} deploys Breakwater on it.\n`;
+}
+
+/** What the members' bonds take. A draft of `assess` holds them in USDC. */
+const planTokens = (
+  plan: Plan,
+  { bonds, reserves }: DeploymentParameters,
+  tokens: Readonly<Record<string, string>>,
+  holder: string,
+): void => {
+  for (const symbol of new Set([bonds.token, "USDC"])) {
+    const token = plan.at("DemoToken", tokens[symbol] ?? "");
+    const amount = parseUnits(String(31 * bonds.minimumBond), reserves[symbol]?.decimals);
+    const isDone = async () => (await token.balanceOf(holder)) > 0n;
+    plan.steps.push(stepOf(`Mint ${symbol}`, null, callOf(token, "mint", [holder, amount]), 0, isDone));
+  }
+};
+
+/** The reviewed policies on this market, with thresholds that a committee of this size can reach. */
+const fileFor = (
+  reviewed: DeploymentParameters,
+  { providerAddress, tokens, feeds }: AaveMarket,
+  about: { readonly chainId: number; readonly owner: string; readonly members: readonly string[] },
+): object => {
+  const { chainId, owner, members } = about;
+  const { reserves, committee, timelock, ...policies } = fitToCommittee(reviewed, members.length);
+  const models = modelNames();
+  const seats = members.map((signer, i) => ({ signer, model: models[i % models.length] }));
+  const terms = Object.entries(reserves).map(([symbol, reserve]) => {
+    const { decimals, ltvBps, liquidationThresholdBps, depthUsd, depthSource } = reserve;
+    const own = { decimals, ltvBps, liquidationThresholdBps, depthUsd, depthSource };
+    return [symbol, { token: tokens[symbol], feed: feeds[symbol], ...own }];
+  });
+  return {
+    chainId,
+    addressesProvider: providerAddress,
+    reserves: Object.fromEntries(terms) as object,
+    committee: { ...committee, members: seats },
+    timelock: { ...timelock, proposers: [owner] },
+    brake: owner,
+    ...policies,
+  };
+};

@@ -1,0 +1,147 @@
+import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
+import type { Command } from "../../../committee/lib/command-line/command.ts";
+import { ADDRESS, FILE, text, whole } from "../../../committee/lib/command-line/values.ts";
+import type { ValueKind } from "../../../committee/lib/command-line/values.ts";
+import { runCommand } from "../../command-line/run.ts";
+import { compileFor } from "../../command-line/compile-for.ts";
+
+// Nothing here needs a package: the help works before any is installed.
+
+/** What a command's options come to. */
+export type InputOf<C> = C extends Command<infer Input> ? Input : never;
+
+export const URL_OF_ENDPOINT: ValueKind<string> = {
+  name: "URL",
+  expected: "the URL of a JSON-RPC endpoint",
+  isSecret: true,
+  parse: (words) => (/^(https?|wss?):\/\/\S+$/.test(words) ? words : undefined),
+};
+
+export const KEY: ValueKind<string> = {
+  name: "URI",
+  expected: "keystore://FILE (an encrypted JSON keystore) or file://FILE (a private key in a file)",
+  isSecret: true,
+  parse: (words) => (/^(keystore|file):\/\/.+$/.test(words) ? words : undefined),
+};
+
+const ADDRESSES: ValueKind<readonly string[]> = {
+  name: "ADDRESSES",
+  expected: "addresses with commas between them",
+  parse: (words) => {
+    const all = words.split(",").map((word) => ADDRESS.parse(word.trim()));
+    return all.every((one) => one !== undefined) ? all : undefined;
+  },
+};
+
+const parameters = {
+  about: "reviewed parameters, such as deployments/parameters/ethereum.json",
+  value: text("FILE", "a file of parameters"),
+  required: true,
+} as const;
+const rpc = {
+  about: "endpoint of the chain",
+  value: URL_OF_ENDPOINT,
+  default: "http://127.0.0.1:8545",
+} as const;
+const passwordFile = { about: "password of the keystore", value: FILE } as const;
+
+export const deployCommand = defineCommand({
+  call: "npx breakwater deploy",
+  about: `Deploys Breakwater on Aave v3, Compound v3 or a Morpho vault from reviewed parameters, with a governor or a canceller if they have one.
+A file without a committee deploys a deleverager alone, and one with a canceller but no market only the risk gate.
+Shows every transaction first, and sends them only with --send. Run it again after an interruption: it goes on where the chain
+stands. What takes rights that the deployer lacks is written as a proposal. deployments/README.md is the manual.`,
+  options: {
+    parameters,
+    rpc,
+    key: { about: "who deploys and pays: keystore://FILE or file://FILE", value: KEY },
+    "password-file": passwordFile,
+    from: { about: "plans for this deployer without its key", value: ADDRESS },
+    send: { about: "carries the plan out" },
+  },
+  example: "--parameters deployments/parameters/ethereum.json --rpc https://… --key keystore://deployer.json",
+  read: (values) => values,
+});
+
+export const draftCommand = defineCommand({
+  call: "npx breakwater draft",
+  about: `Drafts the parameters of a risk gate for a DAO that keeps its governor and has no lending pool. Each MEMBER is the
+member.json of a node. Sends nothing, and refuses a governor on which the gate would not work. Shows which of the DAO's recent
+proposals the gate would have stopped. docs/existing-dao.md is the tutorial.`,
+  options: {
+    governor: { about: "the DAO's governor", value: ADDRESS, required: true },
+    rpc,
+    out: { about: "a new file, whose name the deployment takes", value: FILE, default: "gate.json" },
+  },
+  words: "MEMBER...",
+  example: "--governor 0x7099… --rpc https://… members/*.json",
+  read: (values, memberFiles) => ({ ...values, memberFiles }),
+});
+
+export const checkCommand = defineCommand({
+  call: "npx breakwater check",
+  about: `Compares a live deployment with its reviewed parameters and this source: code, roles, delays, models, committee, markets
+and policies, a line each. Ends with exit code 1 where anything differs.`,
+  options: {
+    parameters,
+    rpc,
+    from: { about: "who deployed, where deployments/ has no record of it", value: ADDRESS },
+    watch: { about: "goes on, and shows what changes" },
+    "allow-unprotected": { about: "only notes a vault's money that no freeze reaches" },
+  },
+  example: "--parameters deployments/parameters/ethereum.json --rpc https://…",
+  read: (values) => values,
+});
+
+export const marketCommand = defineCommand({
+  call: "npx breakwater market",
+  about: `Puts an Aave v3.6 market with test tokens and price feeds on a local chain and gives it to its owner, as if a DAO had it.
+Each MEMBER is the member.json of a node, whose gas account gets money. Writes deployments/parameters/NAME.json, which
+npx breakwater deploy takes.`,
+  options: {
+    rpc,
+    key: { about: "who pays: keystore://FILE or file://FILE", value: KEY, required: true },
+    "password-file": passwordFile,
+    owner: { about: "whose the market is", value: ADDRESS, required: true },
+    signers: { about: "report keys of members who run no node", value: ADDRESSES },
+    name: { about: "of the file", value: text("NAME", "a name"), default: "trial" },
+  },
+  words: "MEMBER...",
+  example: "--key file://deployer.key --owner 0x7099… keys*/member.json",
+  read: (values, memberFiles) => ({ ...values, memberFiles }),
+});
+
+/** SYMBOL=PERCENT. */
+function moveOf(words: string): readonly [symbol: string, percent: number] {
+  const [, symbol = "", percent = ""] = /^(\w+)=([+-]?\d+(?:\.\d+)?)%?$/.exec(words) ?? [];
+  if (symbol !== "" && Number(percent) > -100) return [symbol, Number(percent)];
+  throw new UsageError(`"${words}" is no move of a price such as WETH=-8, in percent and above -100`);
+}
+
+export const hoursCommand = defineCommand({
+  call: "npx breakwater hours",
+  about: `Lets hours pass on the test pool of npx breakwater market, and shows each price, score and LTV. SYMBOL=PERCENT moves a
+price by that much an hour; the others have calm hours.`,
+  options: {
+    parameters,
+    rpc,
+    key: { about: "who made the test pool: keystore://FILE or file://FILE", value: KEY, required: true },
+    "password-file": passwordFile,
+    hours: { about: "how many", value: whole(1, 1_000), default: "1" },
+  },
+  words: "[SYMBOL=PERCENT...]",
+  example: "--parameters deployments/parameters/trial.json --key file://deployer.key --hours 3 WETH=-15",
+  /** `moves` are percent an hour, by symbol. */
+  read: (values, words) => ({ ...values, moves: Object.fromEntries(words.map(moveOf)) }),
+});
+
+/** Runs one of these once the contracts are compiled that `program` names. */
+export const runWith = <Input>(
+  command: Command<Input>,
+  program: string,
+  load: () => Promise<{ readonly main: (input: Input) => Promise<void> }>,
+): Promise<void> =>
+  runCommand(command, () => {
+    compileFor(program);
+    return load();
+  });

@@ -1,0 +1,200 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Interface, isError } from "ethers";
+import type { ParamType } from "ethers";
+import { Abi } from "../../../committee/lib/calls.ts";
+import type { TimelockController } from "../../../types/ethers-contracts/index.ts";
+import { GAS, NoSimulation, openRun } from "../../../committee/proposals/simulation/run.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import type { Chain } from "./chain.ts";
+import { findGovernorOf } from "../targets/gate/dao/executor.ts";
+import { readForms } from "./governor-calldata.ts";
+import type { Forms } from "./governor-calldata.ts";
+import { addressOf, callOf } from "./plan.ts";
+import type { Call, Plan, Step } from "./plan.ts";
+import type { Protocol } from "../../protocols/protocol.ts";
+import { explainWith } from "./record.ts";
+import { forSafe } from "../../../committee/lib/safe-file.ts";
+import { argumentsOf } from "./timelock.ts";
+
+export { checksumOf } from "../../../committee/lib/safe-file.ts";
+
+/** Leaves room for what governors and Safes do around the calls (EIP-7825: 16.8M gas). */
+const GAS_OF_A_PROPOSAL = 15_500_000;
+
+/** What the executor has to do, and behind it what anybody may, as far as one transaction takes it. */
+export const proposedSteps = (open: readonly Step[]): readonly Step[] => {
+  const executor = open[0]?.by;
+  let gas = 0;
+  const end = open.findIndex((step) => {
+    gas += step.gas;
+    return gas > GAS_OF_A_PROPOSAL || (step.by !== null && step.by !== executor);
+  });
+  return end === -1 ? open : open.slice(0, end);
+};
+
+/** The market's contracts that calls may reach, by name. */
+type Others = Protocol["contracts"];
+
+type Names = ReadonlyMap<string, { readonly name: string; readonly abi: Interface }>;
+
+/** The contracts that calls may reach, by address. */
+const namesIn = ({ contracts }: Plan, others: Others): Names => {
+  const names = new Map(
+    contracts.map(({ id, address, artifact }) => [address, { name: id, abi: artifact.interface }]),
+  );
+  for (const [name, contract] of Object.entries(others))
+    names.set(addressOf(contract), { name, abi: contract.interface });
+  return names;
+};
+
+/** A call in words, with the calls that a timelock's batch makes below it. */
+const describeCall = (to: string, data: string, names: Names, indent: string): readonly string[] => {
+  const target = names.get(to);
+  const call = target?.abi.parseTransaction({ data }) ?? null;
+  if (target === undefined || call === null) return [`${indent}${to} ${data}`];
+  if (call.name === "executeBatch" || call.name === "scheduleBatch") {
+    const [targets, , payloads] = call.args as unknown as [string[], bigint[], string[]];
+    const inner = targets.flatMap((one, i) => describeCall(one, payloads[i] ?? "0x", names, `${indent}  `));
+    return [`${indent}${target.name}.${call.name}, which calls`, ...inner];
+  }
+  const words = call.fragment.inputs.map((type, i) => `${type.name}: ${show(call.args[i], type, names)}`);
+  return [`${indent}${target.name}.${call.name}(${words.join(", ")})`];
+};
+
+const show = (value: unknown, type: ParamType, names: Names): string => {
+  const parts = value as readonly unknown[];
+  const { arrayChildren, components } = type;
+  if (arrayChildren !== null) return `[${parts.map((one) => show(one, arrayChildren, names)).join(", ")}]`;
+  if (components !== null) {
+    return `{${components.map((field, i) => `${field.name}: ${show(parts[i], field, names)}`).join(", ")}}`;
+  }
+  const name = names.get(String(value))?.name;
+  return name === undefined ? String(value) : `${String(value)} (${name})`;
+};
+
+/** Of Aave's governance v3. An action is a plain call by the executor of level 1, with its selector in `callData`. */
+const PAYLOADS_CONTROLLER = new Abi([
+  "function createPayload((address target, bool withDelegateCall, uint8 accessLevel, uint256 value, string signature, bytes callData)[] actions) returns (uint40)",
+]);
+export const DESCRIPTION = "Let Breakwater act on this market within its reviewed policies.";
+
+/** The delay of an executor that is OpenZeppelin's timelock; null for any other. */
+const delayOf = async (timelock: TimelockController): Promise<bigint | null> => {
+  try {
+    return await timelock.getMinDelay();
+  } catch (error) {
+    if (isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION")) return null;
+    throw error;
+  }
+};
+
+/** Makes the calls from the executor's address on a copy of the chain's state; the reason where one of them fails. */
+export const rehearse = async (
+  steps: readonly Call[],
+  executor: string,
+  { rpc }: Pick<Chain, "rpc">,
+  explain: (data: string) => string,
+  governor = executor,
+): Promise<string> => {
+  const signal = new AbortController().signal;
+  const from = lowerHex(executor);
+  const { hash: blockHash } = await rpc.head(signal);
+  const actions = steps.map(({ to, data }) => ({
+    target: lowerHex(to),
+    value: 0n,
+    signature: null,
+    calldata: data as Hex,
+    encoding: "selector" as const,
+    delegatecall: false,
+  }));
+  const gas = BigInt(
+    ((await rpc.send("eth_getBlockByHash", [blockHash, false], signal)) as { gasLimit: string }).gasLimit,
+  );
+  const tryWith = (most: bigint) =>
+    openRun(
+      { actions, timelock: from, governor: lowerHex(governor), gas: most },
+      { reader: rpc, blockHash, signal },
+    ).catch((error: unknown) => {
+      if (error instanceof NoSimulation) return null;
+      throw error;
+    });
+  // From Amsterdam on, new state is paid for above the cap of EIP-7825.
+  const capped = await tryWith(GAS);
+  const result = capped?.reverts && gas > GAS ? ((await tryWith(gas)) ?? capped) : capped;
+  if (result === null)
+    return "This endpoint cannot try the calls: it takes no eth_call with state overrides.";
+  if (result.reverts === null && result.skipped.length > 0)
+    return "Tried on a copy of the chain's state, except the calls of the governor itself: no call fails.";
+  if (result.reverts === null) return "Tried on a copy of the chain's state: every call goes through.";
+  const { action, reason } = result.reverts;
+  return `Tried on a copy of the chain's state: call ${action} FAILS with ${explain(reason)}.`;
+};
+
+interface ProposalInput {
+  readonly steps: readonly Step[];
+  readonly executor: string;
+  readonly chain: Pick<Chain, "rpc" | "chainId">;
+  readonly plan: Plan;
+  readonly others: Others;
+  readonly now: number;
+  /** Where the executor is its timelock. */
+  readonly governor?: string;
+  /** Markdown whose first line is the title. */
+  readonly description?: string | undefined;
+  /** The governor's calldata, where the caller has found it already. */
+  readonly forms?: Forms | undefined;
+}
+
+/** Writes the proposal for people, governors, timelocks and Safes; resolves with what came of trying it. */
+export const writeProposal = async (folder: string, input: ProposalInput): Promise<string> => {
+  const { steps, executor, chain, plan, others, now, description = DESCRIPTION } = input;
+  const timelock = plan.at("TimelockController", executor);
+  const delay = await delayOf(timelock);
+  const { data: scheduleBatch } = callOf(timelock, "scheduleBatch", [...argumentsOf(steps), delay ?? 0n]);
+  const { data: executeBatch } = callOf(timelock, "executeBatch", argumentsOf(steps));
+  const governor = input.governor ?? (await findGovernorOf(plan, executor));
+  const forms = input.forms ?? (await readForms(plan, { governor, executor }, steps, description));
+  const calls = {
+    chainId: chain.chainId,
+    executor,
+    description,
+    calls: steps.map(({ to, data, title, reason }) => ({ to, value: "0", data, title, reason })),
+    governor: { address: governor, ...forms },
+    aave: {
+      createPayload: PAYLOADS_CONTROLLER.at(executor).createPayload(
+        steps.map(({ to, data }) => [to, false, 1, 0, "", data] as const),
+      ).data,
+    },
+    ...(delay === null ? {} : { timelock: { scheduleBatch, executeBatch } }),
+  };
+  const names = namesIn(plan, others);
+  const lines = steps.map(({ title, reason, to, data }, i) =>
+    [
+      `${i + 1}. ${title}${reason === undefined ? "" : `: ${reason}`}.`,
+      "",
+      ...describeCall(to, data, names, "       "),
+    ].join("\n"),
+  );
+  const tried = await rehearse(steps, executor, chain, explainWith(plan), input.governor);
+  const heading = description.includes("\n") ? "## The calls\n\n" : "";
+  const text = `# ${description}\n\n${heading}${steps.length} calls by ${executor} on chain ${chain.chainId}. ${tried}\n\n${lines.join("\n\n")}\n`;
+  mkdirSync(folder, { recursive: true });
+  const write = (file: string, json: object) => {
+    writeFileSync(join(folder, file), `${JSON.stringify(json, null, 2)}\n`);
+  };
+  writeFileSync(join(folder, "proposal.md"), text);
+  write("calls.json", calls);
+  write(
+    "safe-transaction-builder.json",
+    forSafe(steps, {
+      name: "Breakwater",
+      description,
+      safe: executor,
+      chainId: chain.chainId,
+      now,
+    }),
+  );
+  return tried;
+};

@@ -1,0 +1,253 @@
+import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
+import type { ErrorDescription, Interface } from "ethers";
+import { z } from "zod";
+import { readJsonFile } from "../../../committee/lib/json-file.ts";
+import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
+import type { Artifact, BuildInfo } from "./artifacts.ts";
+import type { Breakwater } from "../targets/pool/plan.ts";
+import type { Cancelling } from "../targets/pool/core.ts";
+import { ParametersError, parseWith } from "../parameters.ts";
+import type { Plan, PlannedContract } from "./plan.ts";
+
+const contractSchema = z.object({ address: z.string(), constructorArguments: z.string() });
+
+const replacementSchema = z.object({
+  /** Who lets the successors take over. */
+  installer: z.string(),
+  /** The predecessors' addresses and their successors, by their names in the plan. */
+  replaced: z.record(z.string(), z.string()),
+  contracts: z.record(z.string(), contractSchema),
+});
+
+export type RecordedReplacement = z.infer<typeof replacementSchema>;
+
+const schema = z.object({
+  chainId: z.number(),
+  deployer: z.string(),
+  /** No event of its contracts is older. */
+  fromBlock: z.number(),
+  /** By their names in the plan. */
+  contracts: z.record(z.string(), contractSchema),
+  /** Once there has been more than one: every canceller that this deployment has created, the oldest first. */
+  cancellers: z.array(contractSchema).optional(),
+  /** Every replacement that was proposed, the oldest first. */
+  replacements: z.array(replacementSchema).optional(),
+  proposals: z
+    .object({
+      governors: z.array(
+        z.object({
+          governor: z.string(),
+          fromBlock: z.number().default(0),
+          formerCancellers: z.array(z.string()).optional(),
+        }),
+      ),
+    })
+    .optional(),
+  /** Only a gate without a pool records its signers. */
+  members: z.array(z.string()).optional(),
+});
+
+/** What a deployment left in `deployments/NAME/deployment.json`. */
+export type DeploymentRecord = z.infer<typeof schema>;
+
+type RecordedContract = z.infer<typeof contractSchema>;
+
+/** Every canceller that the deployment has created, the oldest first. */
+export function listCancellers(
+  record: Pick<DeploymentRecord, "contracts" | "cancellers"> | undefined,
+): readonly RecordedContract[] {
+  const { contracts = {}, cancellers = [] } = record ?? {};
+  const planned = contracts["RiskCanceller"] ?? contracts["SeatCanceller"];
+  if (planned === undefined) return [];
+
+  return cancellers.some(({ address }) => address === planned.address)
+    ? cancellers
+    : [...cancellers, planned];
+}
+
+/** What a node has to know of a governor's cancellers, in the form of node.json. */
+export const toCancellerKeys = ({ fromBlock, address, formerCancellers = [] }: Cancelling) => ({
+  fromBlock,
+  canceller: address,
+  ...(formerCancellers.length > 0 && { formerCancellers: [...formerCancellers] }),
+});
+
+const fileIn = (folder: string): string => join(folder, "deployment.json");
+
+/** Undefined where there is none yet. Refuses a record of another chain. */
+export const readRecord = (folder: string, chainId: number): DeploymentRecord | undefined => {
+  const file = fileIn(folder);
+  if (!existsSync(file)) return undefined;
+  const source = readJsonFile(file);
+  const record = parseWith(schema, () => [], file, source.json, source);
+  if (record.chainId === chainId) return record;
+  throw new ParametersError(
+    `${file} is of chain ${record.chainId}, and the endpoint serves ${chainId}: name another --rpc, or rename the parameters to begin anew.`,
+  );
+};
+
+/**
+ * Writes what others import: addresses, markets, and for each contract the input with which an explorer verifies it.
+ * `deployed_addresses.json` has the form of Hardhat Ignition's.
+ */
+export const writeRecord = (
+  folder: string,
+  { contracts }: Plan,
+  {
+    markets,
+    scoreFeeds,
+    forecasts = [],
+  }: Pick<Breakwater, "markets" | "scoreFeeds"> & Partial<Pick<Breakwater, "forecasts">>,
+  about: Omit<DeploymentRecord, "contracts"> & Readonly<Record<string, unknown>>,
+  /** What is written of a contract that stands stays as it is: this build may be a later one. */
+  keeps = false,
+): void => {
+  const before = keeps ? (readJsonFile(fileIn(folder)).json as DeploymentRecord) : undefined;
+  const earlierCancellers = [...listCancellers(before)];
+  const { replacements } = before ?? {};
+  const entries = contracts.map((contract) => {
+    const { id, artifact, address } = contract;
+    const successors = replacements?.map((replacement) => replacement.contracts[id]) ?? [];
+    const written = [before?.contracts[id], ...earlierCancellers, ...successors].find(
+      (one) => one?.address === address,
+    );
+    return [id, written ?? recordContract(folder, contract, contracts, artifact.contractName)] as const;
+  });
+  const scored = markets.map(({ symbol, marketId, asset, feed }) => [
+    symbol,
+    { marketId, asset, feed, scoreFeed: scoreFeeds[symbol] },
+  ]);
+  const sections = [...Map.groupBy(forecasts, ({ section }) => section)].map(([section, own]) => [
+    section,
+    Object.fromEntries(own.map(({ symbol, marketId }) => [symbol, { marketId }])),
+  ]);
+  const recorded = Object.fromEntries<RecordedContract>(entries);
+  const cancellers = listCancellers({ contracts: recorded, cancellers: earlierCancellers });
+  writeJson(fileIn(folder), {
+    ...about,
+    markets: Object.fromEntries(scored) as object,
+    ...(Object.fromEntries(sections) as object),
+    contracts: recorded,
+    ...(cancellers.length > 1 && { cancellers }),
+    replacements,
+  });
+  const addresses = contracts.map(({ id, address }) => [`Breakwater#${id}`, address]);
+  writeJson(join(folder, "deployed_addresses.json"), Object.fromEntries(addresses) as object);
+};
+
+/** Writes what an explorer needs of a contract to `verification/NAME.json`, and returns the contract's entry in the record. */
+function recordContract(
+  folder: string,
+  { artifact, address, code }: PlannedContract,
+  contracts: readonly PlannedContract[],
+  fileName: string,
+) {
+  const libraries = contracts.filter((one) => one.artifact.contractName.startsWith("Steward"));
+  const input = `verification/${fileName}.json`;
+  writeJson(join(folder, input), verificationInput(artifact, libraries));
+
+  return {
+    address,
+    name: `${artifact.inputSourceName}:${artifact.contractName}`,
+    compiler: `v${readBuildInfo(artifact).solcLongVersion}`,
+    constructorArguments: code.slice(artifact.bytecode.length),
+    input,
+  };
+}
+
+/** Adds the replacements that the record lacks, and returns whether there were any. `contracts` goes on naming what is live. */
+export function recordReplacements(
+  folder: string,
+  {
+    plan,
+    replacements,
+  }: { readonly plan: Plan; readonly replacements: readonly Omit<RecordedReplacement, "contracts">[] },
+): boolean {
+  const record = readJsonFile(fileIn(folder)).json as DeploymentRecord;
+  const earlier = record.replacements ?? [];
+
+  const added = replacements.flatMap((replacement) => {
+    const successors = plan.contracts.filter(({ id }) => id in replacement.replaced || id === "Successions");
+    const isSame = ({ contracts }: RecordedReplacement): boolean =>
+      Object.keys(contracts).length === successors.length &&
+      successors.every(({ id, address }) => contracts[id]?.address === address);
+    if (earlier.some(isSame)) return [];
+
+    const entries = successors.map(
+      (one) => [one.id, recordContract(folder, one, plan.contracts, `${one.id}-${one.address}`)] as const,
+    );
+    return { ...replacement, contracts: Object.fromEntries(entries) };
+  });
+  if (added.length === 0) return false;
+
+  writeJson(fileIn(folder), { ...record, replacements: [...earlier, ...added] });
+  return true;
+}
+
+/** Whole or not at all: a deployment that breaks off here finds its record again. */
+export const writeJson = (file: string, json: object): void => {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.partial`, `${JSON.stringify(json, null, 2)}\n`);
+  renameSync(`${file}.partial`, file);
+};
+
+const IMPORT = /^\s*import\s(?:[^"';]*\sfrom\s+)?["']([^"']+)["']/gm;
+
+/** Solidity's standard JSON input of one contract: its source and what that imports, and no other. */
+export const verificationInput = (artifact: Artifact, libraries: readonly PlannedContract[]): object => {
+  const { input } = readBuildInfo(artifact);
+  const sources: Record<string, { readonly content: string }> = {};
+  const visit = (name: string): void => {
+    const source = input.sources[name];
+    if (source === undefined || name in sources) return;
+    sources[name] = { content: source.content };
+    for (const [, path = ""] of source.content.matchAll(IMPORT)) visit(importedBy(name, path, input));
+  };
+  visit(artifact.inputSourceName);
+  const linked = Object.entries(artifact.linkReferences).map(([source, names]) => [
+    source,
+    Object.fromEntries(
+      Object.keys(names).map((name) => [name, libraries.find(({ id }) => id === name)?.address]),
+    ),
+  ]);
+  const outputSelection = { "*": { "*": ["abi", "evm.bytecode", "evm.deployedBytecode", "metadata"] } };
+  return {
+    language: input.language,
+    sources,
+    settings: { ...input.settings, outputSelection, libraries: Object.fromEntries(linked) as object },
+  };
+};
+
+/** The source that an import names: beside it, or by the longest remapping. */
+const importedBy = (from: string, path: string, { settings }: BuildInfo["input"]): string => {
+  if (path.startsWith(".")) return posix.join(posix.dirname(from), path);
+  const remappings = (settings.remappings ?? []).map((text) => /^(?:(.*?):)?(.*?)=(.*)$/.exec(text) ?? []);
+  const [best] = remappings
+    .filter(([, context = "", prefix = ""]) => from.startsWith(context) && path.startsWith(prefix))
+    .sort(([, a = "", b = ""], [, c = "", d = ""]) => c.length - a.length || d.length - b.length);
+  const [, , prefix = "", target = ""] = best ?? [];
+  return `${target}${path.slice(prefix.length)}`;
+};
+
+/** What a contract of the plan says in revert data, or else any contract of the project. */
+export const explainWith =
+  ({ contracts }: Plan) =>
+  (data: string): string => {
+    if (data.length < "0x12345678".length) return "no reason given";
+
+    const findError = (abis: Iterable<Interface>): ErrorDescription | null => {
+      for (const abi of abis) if (abi.getError(data.slice(0, 10)) !== null) return abi.parseError(data);
+      return null;
+    };
+    const error =
+      findError(contracts.map(({ artifact }) => artifact.interface)) ?? findError(readProjectAbis());
+    return error === null ? data : `${error.name}(${error.args.map(String).join(", ")})`;
+  };
+
+/** What a call was reverted with, wherever Hardhat and ethers put it; undefined where there is none. */
+export function revertDataOf(error: unknown): string | undefined {
+  if (typeof error !== "object" || error === null) return undefined;
+  const { data, cause } = error as { readonly data?: unknown; readonly cause?: unknown };
+  return typeof data === "string" ? data : (revertDataOf(data) ?? revertDataOf(cause));
+}

@@ -1,0 +1,110 @@
+// What a proposal tells voters of a model: its name, its card's result and its record on chain, or that there is none.
+import { printable } from "../../../../committee/lib/words.ts";
+import { readNamedModel } from "../../../judge/models.ts";
+import { readCard } from "../../../judge/card.ts";
+import type { CoreContracts, ModelInput } from "../pool/core.ts";
+import { orNull } from "../../checks/listings.ts";
+import { ParametersError } from "../../parameters.ts";
+
+/** `IShadowLedger.ShadowRecord`. */
+type ShadowRecord = Readonly<Record<"events" | "loss" | "committeeLoss", bigint>>;
+
+/** A present member, with what it has signed of the model in shadow; null if that could not be read. */
+export interface Witness {
+  readonly modelHash: string;
+  readonly record: ShadowRecord | null;
+}
+
+export interface DescribedModel extends ModelInput {
+  /** Undefined if the parameters give only its hash. */
+  readonly name?: string | undefined;
+  /** Paragraphs of Markdown. */
+  readonly evidence?: readonly string[];
+}
+
+const BPS_SQUARED = 1e8;
+
+/** A card quotes symbols from somebody's file, which must not become markup. */
+const toPlainText = (text: string): string =>
+  printable(text).replaceAll(/[<>`*_#|\\!]|(?<=\])[(:[]|:\/\//g, " ");
+
+const toList = (lines: readonly string[]): string => lines.map((line) => `- ${line}`).join("\n");
+
+function readName({ folder, modelHash }: ModelInput): string | undefined {
+  if (folder === undefined) return undefined;
+
+  const { id, hashes } = readNamedModel(folder);
+  if (hashes.includes(modelHash.toLowerCase())) return id;
+
+  throw new ParametersError(
+    `The model in ${folder} does not have the hash ${modelHash}: correct "folder" or "modelHash" of its member.`,
+  );
+}
+
+function describeCard({ folder, modelHash }: ModelInput, witnesses: readonly Witness[]): string[] {
+  const card = folder === undefined ? "missing" : readCard(folder);
+  const unknown = "so this proposal shows no result on past prices. The command `judge` writes a card.";
+
+  if (card === "missing") return [`It comes with no model card, ${unknown}`];
+  if (card === "broken") return [`Its model card cannot be read, ${unknown}`];
+  if (!card.model.hashes.includes(modelHash.toLowerCase()))
+    return [`Its model card is that of another file, ${unknown}`];
+
+  const isSameCommittee =
+    card.members.length === witnesses.length &&
+    witnesses.every((witness, number) =>
+      card.members[number]?.hashes.includes(witness.modelHash.toLowerCase()),
+    );
+  const warnings = [
+    ...card.warnings,
+    ...(isSameCommittee ? [] : ["The card's committee is not the one that sits now."]),
+  ];
+
+  return [
+    "Its model card comes from the proposer, and anybody can repeat it with the command `judge`:",
+    toList([...card.summary, ...warnings.map((warning) => `Warning: ${warning}`)].map(toPlainText)),
+  ];
+}
+
+function describeRecords(witnesses: readonly Witness[]): string[] {
+  const lines = witnesses.flatMap(({ record }, number) => {
+    if (record === null) return `The record of member ${number} could not be read.`;
+    if (record.events === 0n) return [];
+
+    const toBrier = (loss: bigint): string =>
+      (Number(loss) / Number(record.events) / BPS_SQUARED).toPrecision(3);
+    return `Rated forecasts of member ${number}: ${record.events}. Their Brier score is ${toBrier(record.loss)}, and the committee's ${toBrier(record.committeeLoss)}.`;
+  });
+  if (lines.length === 0)
+    return [
+      "It has no record on chain from a trial: `ShadowLedger` has rated no forecast of it by a present member.",
+    ];
+
+  return [
+    "This was its record in `ShadowLedger` when the proposal was written. Lower is better. A short or calm trial proves little, and a member can withhold bad rounds:",
+    toList(lines),
+  ];
+}
+
+export const addEvidence = (model: ModelInput, witnesses: readonly Witness[]): DescribedModel => ({
+  ...model,
+  name: readName(model),
+  evidence: [...describeCard(model, witnesses), ...describeRecords(witnesses)],
+});
+
+export function gatherEvidence(
+  { committee, shadowLedger }: Pick<CoreContracts, "committee" | "shadowLedger">,
+  models: readonly ModelInput[],
+): Promise<DescribedModel[]> {
+  const gather = async (model: ModelInput): Promise<DescribedModel> => {
+    const [seats] = await committee.configuration();
+    const witnesses = seats.map(async ({ signer, modelHash }) => ({
+      modelHash,
+      record: await orNull(shadowLedger.recordOf(model.modelHash, signer)),
+    }));
+
+    return addEvidence(model, await Promise.all(witnesses));
+  };
+
+  return Promise.all(models.map(gather));
+}

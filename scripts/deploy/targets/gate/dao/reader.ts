@@ -1,0 +1,80 @@
+// Reads a DAO as a node with the default settings does.
+import type { Block } from "../../../../../committee/chain/chain-reader.ts";
+import { MULTICALL } from "../../../../../committee/chain/multicall.ts";
+import type { PinnedRpc } from "../../../../../committee/chain/rpc.ts";
+import type { GovernorConfig } from "../../../../../committee/config.ts";
+import { MULTICALL_CODE } from "../../../../../committee/lib/bytecode.ts";
+import { BreakwaterError } from "../../../../../committee/lib/errors.ts";
+import { lowerHex } from "../../../../../committee/lib/hex.ts";
+import type { Hex } from "../../../../../committee/lib/hex.ts";
+import { readDao } from "../../../../../committee/proposals/chain/dao.ts";
+import type { Dao } from "../../../../../committee/proposals/chain/dao.ts";
+import { historyOf } from "../../../../../committee/proposals/chain/governor-log.ts";
+import type { GovernorHistory } from "../../../../../committee/proposals/chain/governor-log.ts";
+import type { ExistingDao } from "./check-governor.ts";
+
+export const SIGNAL = new AbortController().signal;
+
+/** A node's default. */
+const FRESH_BLOCKS = 7_200n;
+/** For a reader to whom earlier proposals do not matter, so that nobody searches for them. */
+const NO_HISTORY: GovernorHistory = { ...historyOf([]), isWhole: true };
+
+export type Reader = PinnedRpc["reader"];
+
+export interface DaoSource {
+  readonly chainId: number;
+  readonly rpc: Reader;
+}
+
+/** Lends the chain Multicall3 by a state override. */
+function lendMulticall(rpc: Reader): Reader {
+  const overrides = { [MULTICALL]: { code: MULTICALL_CODE } };
+
+  return {
+    head: (signal) => rpc.head(signal),
+    block: (number, signal) => rpc.block(number, signal),
+    send: (...request) => rpc.send(...request),
+    call: async (to, data, blockHash, signal) =>
+      (await rpc.send("eth_call", [{ to, data }, { blockHash }, overrides], signal)) as Hex,
+  };
+}
+
+export const hasCodeAt = async (rpc: Reader, address: string, block?: Block): Promise<boolean> =>
+  (await rpc.send(
+    "eth_getCode",
+    [address, block === undefined ? "latest" : { blockHash: block.hash }],
+    SIGNAL,
+    undefined,
+    true,
+  )) !== "0x";
+
+/** @param block By default the newest. */
+export async function readDaoAt(
+  { chainId, rpc }: DaoSource,
+  { governor, name }: Pick<ExistingDao, "governor" | "name">,
+  block?: Block,
+  history = NO_HISTORY,
+): Promise<Dao> {
+  const reader = (await hasCodeAt(rpc, MULTICALL, block)) ? rpc : lendMulticall(rpc);
+  block ??= await rpc.head(SIGNAL);
+  const at = { reader, multicall: lowerHex(MULTICALL), blockHash: block.hash, signal: SIGNAL };
+
+  const config: GovernorConfig = {
+    governor: lowerHex(governor),
+    name,
+    fromBlock: 0,
+    treasury: [],
+    tokens: [],
+    verified: [],
+    established: [],
+    functions: [],
+  };
+  return readDao({ config, chainId, freshBlocks: FRESH_BLOCKS, history, block, at });
+}
+
+/** For `catch`: null if the chain could not be read. Any other error is thrown again. */
+export function nullIfUnread(error: unknown): null {
+  if (error instanceof BreakwaterError) return null;
+  throw error;
+}

@@ -1,0 +1,131 @@
+// Reads the proposals that a DAO executed last. Anybody can make a proposal, so no other takes a row or is scored.
+import type { Dao } from "../../../../../committee/proposals/chain/dao.ts";
+import { readCount } from "../../../../../committee/proposals/chain/dialects.ts";
+import type { GovernorEvent } from "../../../../../committee/proposals/chain/governor-events.ts";
+import { historyOf } from "../../../../../committee/proposals/chain/governor-log.ts";
+import { titleOf } from "../../../../../committee/proposals/chain/snapshot.ts";
+import { startProgress } from "../../../../command-line/terminal.ts";
+import { SIGNAL, nullIfUnread, readDaoAt } from "../dao/reader.ts";
+import { readQuorumBase, readVoteDecimals } from "../quorums.ts";
+import type { QuorumBase } from "../quorums.ts";
+import { replayProposal } from "./replay.ts";
+import type { ExecutedProposal, ReplayInput } from "./replay.ts";
+import { REQUEST_LIMITS, limitRequests } from "./request-limit.ts";
+import type { RequestLimits } from "./request-limit.ts";
+import { searchEvents } from "./search.ts";
+import type { SearchGap } from "./search.ts";
+import { isShortAs } from "./verdict.ts";
+import type { PastProposal } from "./verdict.ts";
+
+const MOST_PROPOSALS = 40;
+
+export interface PastInput extends ReplayInput {
+  /** No event of the governor is older. */
+  readonly fromBlock: number;
+}
+
+export interface DaoPast {
+  readonly firstBlock: bigint;
+  readonly lastBlock: bigint;
+  readonly today: QuorumBase;
+  readonly decimals: number;
+  readonly countsAbstentions: boolean;
+  /** The last to be executed comes first. */
+  readonly proposals: readonly PastProposal[];
+  readonly gap: SearchGap | null;
+}
+
+interface Execution {
+  readonly id: bigint;
+  /** Undefined if it was made before the events that were read. */
+  readonly proposal: ExecutedProposal | undefined;
+}
+
+function listExecutions(events: readonly GovernorEvent[]): readonly Execution[] {
+  const created = new Map(historyOf(events).proposals.map((proposal) => [proposal.id, proposal]));
+  const executions = events.flatMap(({ executed: id, at }) => {
+    if (id === undefined) return [];
+
+    const proposal = created.get(id);
+    return { id, proposal: proposal && { ...proposal, executedIn: at.blockNumber } };
+  });
+
+  return executions.slice(-MOST_PROPOSALS).reverse();
+}
+
+/** What today's state tells. The turnout is that of `CancellerRules.quorumVotes`. */
+async function readTurnout(
+  { id, proposal }: Execution,
+  dao: Dao,
+  countsAbstentions: boolean,
+): Promise<PastProposal> {
+  const { votes } = await readCount(dao.config.governor, id, dao.at);
+  const [, forVotes = 0n, abstentions = 0n] = votes ?? [];
+
+  return {
+    id,
+    title: proposal === undefined ? null : titleOf(proposal.description),
+    turnout: votes && forVotes + (countsAbstentions ? abstentions : 0n),
+    base: proposal === undefined ? null : await readQuorumBase(dao, proposal.voteStart),
+    riskClass: null,
+  };
+}
+
+async function addClass(
+  row: PastProposal,
+  proposal: ExecutedProposal | undefined,
+  input: ReplayInput & { readonly events: readonly GovernorEvent[] },
+  mostRequests: number,
+): Promise<PastProposal> {
+  if (proposal === undefined) return { ...row, unread: "creation" };
+
+  const rpc = limitRequests(input.chain.rpc, mostRequests);
+  const chain = { ...input.chain, rpc };
+  const replay = await replayProposal({ ...input, chain }, proposal, input.events).catch(nullIfUnread);
+  if (rpc.hasRefused()) return { ...row, unread: "limit" };
+  if (replay === null) return { ...row, unread: "state" };
+
+  return { ...row, ...replay, unread: replay.riskClass === null ? "simulation" : undefined };
+}
+
+async function readWithin(input: PastInput, limits: RequestLimits): Promise<DaoPast | null> {
+  const { governor, countsAbstentions } = input.dao;
+  const rpc = limitRequests(input.chain.rpc, limits.total);
+  const chain = { chainId: input.chain.chainId, rpc };
+
+  const firstBlock = BigInt(input.fromBlock);
+  const { number: lastBlock } = await rpc.head(SIGNAL);
+  const { events, gap } = await searchEvents(
+    limitRequests(rpc, limits.search),
+    governor,
+    firstBlock,
+    lastBlock,
+  );
+
+  // After the search, during which an endpoint may forget the state of a block.
+  const dao = await readDaoAt(chain, input.dao);
+  const today = await readQuorumBase(dao);
+  const decimals = await readVoteDecimals(dao);
+  if (today === null) return null;
+
+  const executions = listExecutions(events);
+  const proposals = await Promise.all(executions.map((one) => readTurnout(one, dao, countsAbstentions)));
+
+  // The requests go first to the proposals whose class decides.
+  const rank = (row: PastProposal): number => Number(isShortAs("Strict", row, input.terms) === false);
+  const queue = [...proposals.entries()].sort(([, a], [, b]) => rank(a) - rank(b));
+  const tell = startProgress(queue.length);
+
+  for (const [done, [index, row]] of queue.entries()) {
+    tell(queue.length - done, `Scored ${done} of ${queue.length} past proposals`);
+
+    const most = Math.min(limits.proposal, limits.total - rpc.countSent());
+    proposals[index] = await addClass(row, executions[index]?.proposal, { ...input, chain, events }, most);
+  }
+
+  return { firstBlock, lastBlock, today, decimals, countsAbstentions, proposals, gap };
+}
+
+/** Null if not even today's state could be read. */
+export const readPast = (input: PastInput, limits = REQUEST_LIMITS): Promise<DaoPast | null> =>
+  readWithin(input, limits).catch(nullIfUnread);

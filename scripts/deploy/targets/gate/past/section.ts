@@ -1,0 +1,59 @@
+// The DAO's past in the installing proposal. A governor derives a proposal's id from its text, so the section is stored.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { z } from "zod";
+import { readJsonFile } from "../../../../../committee/lib/json-file.ts";
+import type { Cancelling } from "../../pool/core.ts";
+import type { Step } from "../../../engine/plan.ts";
+import { writeJson } from "../../../engine/record.ts";
+import { readPast } from "./read.ts";
+import type { PastInput } from "./read.ts";
+import { describePast } from "./words.ts";
+
+const FILE = "dao-past.json";
+
+/** `subject` says which installation the text is for. Null stands for any. */
+const storedSchema = z.object({ subject: z.string().nullable(), text: z.string() });
+
+/** For a deployment on which nobody votes, such as a rehearsal's: `deploy` then spends no request on the past. */
+export function skipPast(folder: string): void {
+  writeJson(join(folder, FILE), { subject: null, text: "The DAO's past was not read." });
+}
+
+/**
+ * Reads the past once for each installation and its terms.
+ * @param installation Differs between cancellers, and between the activations of one.
+ */
+export async function findPastSection(
+  folder: string,
+  input: PastInput,
+  installation: string,
+): Promise<string> {
+  const file = join(folder, FILE);
+  const { settings, limits } = input.terms;
+  const subject = [installation, ...Object.values(settings), ...Object.values(limits)].join(" ");
+
+  const stored = existsSync(file) ? storedSchema.safeParse(readJsonFile(file).json).data : undefined;
+  if (stored !== undefined && (stored.subject ?? subject) === subject) return stored.text;
+
+  const text = `## The DAO's past under these terms\n\n${describePast(await readPast(input), input.terms)}`;
+  writeJson(file, { subject, text });
+  process.stdout.write(
+    `\n${text}\n\nThe proposal has this section, and ${file} keeps it. Delete that file to read the past again.\n`,
+  );
+
+  return text;
+}
+
+/** The canceller with the DAO's past in its explanation, if these steps switch the gate on. */
+export async function addPast(
+  canceller: Cancelling,
+  steps: readonly Step[],
+  folder: string,
+): Promise<Cancelling> {
+  const isProposed = ({ to, data }: Step): boolean =>
+    steps.some((step) => step.to === to && step.data === data);
+  if (!canceller.activation.some(isProposed)) return canceller;
+
+  return { ...canceller, explanation: `${canceller.explanation}\n\n${await canceller.describePast(folder)}` };
+}

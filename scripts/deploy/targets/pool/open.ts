@@ -1,0 +1,187 @@
+import { join } from "node:path";
+import { getAddress } from "ethers";
+import { planOnProtocol } from "./plan.ts";
+import type { AnyBreakwater } from "./plan.ts";
+import { openCanceller } from "../gate/canceller/open.ts";
+import { TIMEOUT_MS, openChain } from "../../engine/chain.ts";
+import { openGovernance } from "./governor.ts";
+import { eventHashOf } from "./market-event.ts";
+import { readNetworkParameters } from "../../network-parameters.ts";
+import { ParametersError } from "../../parameters.ts";
+import { Plan, addressOf } from "../../engine/plan.ts";
+import type { RenewedContract } from "../../engine/plan.ts";
+import type { Protocol } from "../../../protocols/protocol.ts";
+import { openProtocol } from "../../../protocols/table.ts";
+import { listCancellers, readRecord } from "../../engine/record.ts";
+import { readStandingContracts } from "../replacement/standing.ts";
+import type { Replacement } from "../replacement/standing.ts";
+import type { Replacing } from "../replacement/steps.ts";
+import { identifyReplaced, listReplacements, listSuccessors } from "../replacement/successors.ts";
+import type { PlannedDeployment } from "../replacement/successors.ts";
+
+/** A reviewed file beside the chain that it is for. */
+export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
+
+/**
+ * Reads the parameters and plans their deployment on the endpoint's chain.
+ * @param payer Deploys where nobody began yet.
+ * @param options `reviewed` is the file as it was read earlier.
+ */
+export const openDeployment = async (
+  file: string,
+  url: string,
+  payer: string | undefined,
+  { reviewed = readNetworkParameters(file), isChecking = false, timeoutMs = TIMEOUT_MS } = {},
+) => {
+  const chain = await openChain(url, timeoutMs);
+  const { name, chainId, parameters, members, models, proposers, brake } = reviewed;
+  if (chainId !== chain.chainId) {
+    throw new ParametersError(
+      `${file} is for chain ${chainId}, the endpoint serves ${chain.chainId}: name another --rpc.`,
+    );
+  }
+  const folder = join("deployments", name);
+  const record = readRecord(folder, chainId);
+  if (record?.members !== undefined)
+    throw new ParametersError(`${folder}/ records a gate without a pool: give ${file} another name.`);
+
+  const given = record?.deployer ?? payer;
+  if (given === undefined) {
+    throw new ParametersError(
+      `Nothing says who deploys ${name}: add --key, or --from with the address to plan without its key.`,
+    );
+  }
+  const deployer = getAddress(given);
+  const reader = new Plan(chain.provider, name);
+  const protocol = await openProtocol(reader, reviewed, deployer, chain.rpc);
+  const governed = reviewed.governance && (await openGovernance(reader, reviewed.governance, reviewed));
+  const planGovernor = governed?.planGovernor;
+  const standing = await readStandingContracts(reader, record);
+  const { known } = standing;
+  const timelock = known["TimelockController"]?.address;
+  /** Whether the timelock is closed: from then on the contracts stay, and only the DAO changes them. */
+  const isLive =
+    timelock !== undefined && (await reader.at("TimelockController", timelock).getMinDelay()) > 0n;
+  const named = identifyReplaced(
+    reviewed.replaces,
+    isLive ? standing : { known: {}, former: [] },
+    reviewed.canceller !== undefined || listCancellers(record).length > 0,
+  );
+  const gate = await openCanceller({
+    replaces: named.cancellers,
+    chain,
+    reader,
+    reviewed,
+    record,
+    known,
+    isLive,
+    isChecking,
+  });
+  const ofGovernor = await governed?.checkQuorums(known["RiskGatedGovernor"]?.address, !isChecking);
+  const input = {
+    protocol,
+    parameters,
+    members,
+    models,
+    proposers,
+    brake,
+    planGovernor,
+    planCanceller: gate?.planCanceller,
+    scoreCondition: reviewed.scoreCondition,
+    deploymentId: name,
+  };
+  const pinned = Object.entries(known).map(
+    ([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const,
+  );
+  const revised = await protocol.revise?.(known);
+  const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
+    const plan = new Plan(chain.provider, `${name} ${protocol.address}`, {
+      ...Object.fromEntries(pinned),
+      ...revised,
+      ...gate?.renewed,
+      ...renewed,
+    });
+    return { plan, breakwater: await planOnProtocol(plan, input, deployer) };
+  };
+  const first = await planWith({});
+  const outdated = await outdatedFeeds(first.plan, first.breakwater);
+  const { plan, breakwater } = Object.keys(outdated).length === 0 ? first : await planWith(outdated);
+
+  const replacements = isLive ? await listReplacements({ plan, breakwater }, named.ids, known) : [];
+  const replacing = await planSuccessors(replacements, planWith);
+  const revocations = standing.former
+    .filter(({ id }) => id.endsWith("Adapter"))
+    .flatMap(({ address }) => protocol.listRevocations?.(address) ?? []);
+  plan.steps.push(...revocations);
+
+  const { notices } = reviewed;
+  const listGateNotices = async (): Promise<readonly string[]> => [
+    ...(ofGovernor?.warnings ?? []),
+    ...((await gate?.listNotices()) ?? []),
+  ];
+  return {
+    chain,
+    name,
+    input,
+    folder,
+    fromBlock: record?.fromBlock,
+    deployer,
+    plan,
+    breakwater,
+    isLive,
+    /** Null unless a replacement is open. `plan` and `breakwater` have the contracts that act until it is executed. */
+    replacing,
+    revocations,
+    notices,
+    /** The quorums of the gate in votes, as sentences. */
+    quorums: [...(ofGovernor?.quorums ?? []), ...(gate?.quorums ?? [])],
+    /** What weakens the gate. */
+    listGateNotices,
+    /** What the reviewers should know before they send. */
+    advice: async () => [
+      ...(await protocol.advice()),
+      ...(governed?.notices ?? []),
+      ...(await listGateNotices()),
+      ...(governed && protocol.admin !== deployer
+        ? await adviseOnVotes(protocol, addressOf(breakwater.timelock))
+        : []),
+    ],
+  };
+};
+
+async function planSuccessors(
+  replacements: readonly Replacement[],
+  planWith: (renewed: Readonly<Record<string, RenewedContract>>) => Promise<PlannedDeployment>,
+): Promise<Replacing | null> {
+  if (replacements.length === 0) return null;
+
+  const planned = await planWith(listSuccessors(replacements));
+  planned.plan.create("Successions");
+  return { ...planned, replacements };
+}
+
+/** A governor's proposals are executed by the timelock, which has no rights on a market that others own. */
+async function adviseOnVotes(
+  { name, admin, canChangeTerms }: Protocol,
+  timelock: string,
+): Promise<readonly string[]> {
+  if (canChangeTerms === undefined || (await canChangeTerms(timelock))) return [];
+
+  return [
+    `A vote cannot change an LTV or a cap on ${name} until ${admin} makes the timelock ${timelock} a risk admin.`,
+  ];
+}
+
+/** A score feed serves one event for good, so a market whose event changes gets a new one. */
+const outdatedFeeds = async (plan: Plan, { markets, scoreFeeds }: AnyBreakwater) => {
+  const outdated: Record<string, RenewedContract> = {};
+  for (const { symbol, event } of markets) {
+    const [address = "", salt] = [scoreFeeds[symbol], eventHashOf(event)];
+    if (
+      (await plan.provider.getCode(address)) !== "0x" &&
+      (await plan.at("ScoreFeed", address).eventHash()) !== salt
+    )
+      outdated[`${symbol}ScoreFeed`] = { salt };
+  }
+  return outdated;
+};

@@ -1,0 +1,118 @@
+import { onAave } from "../../../protocols/aave/deploy.ts";
+import { bondSpec, bondSteps } from "./bonds.ts";
+import { policyBatches, setupBatches } from "./configuration.ts";
+import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
+import { createCore } from "./core.ts";
+import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
+import { planDeleverager } from "../deleverager/with-committee.ts";
+import { addressOf } from "../../engine/plan.ts";
+import type { Plan } from "../../engine/plan.ts";
+import type { Protocol } from "../../../protocols/protocol.ts";
+import { batchSteps, closing, operationOf } from "../../engine/timelock.ts";
+import { planTrailingCaps } from "./trailing-caps.ts";
+
+/**
+ * Plans every transaction that puts Breakwater on a lending market. First what needs no right on it; with it the timelock closes
+ * and the deployer's part ends, the policies being scheduled. Then the market's admin grants the adapters their roles, anybody
+ * executes the policies, and a deployer that is this admin gives the market to the timelock.
+ */
+export const planOnMarket = async <A extends Adapters>(
+  plan: Plan,
+  input: MarketInput<A>,
+  deployer: string,
+) => {
+  const { market, parameters, members, proposers = [deployer] } = input;
+  const { chainId } = await plan.provider.getNetwork();
+  const terms = { deployer, proposers, delay: parameters.timelock.minDelay };
+  const core = createCore(plan, input, terms);
+  // Each pool counts its losses on a feed of its own.
+  const losses = (parameters.pool === undefined ? [] : (market.pools ?? [])).map((pool, i) => {
+    // The pool stands in for a feed, which no market of new bad debt is settled on.
+    if (market.writesNothingOff) return { pool, feed: pool };
+
+    const { lossFeed = "PoolLossFeed" } = market;
+    return { pool, feed: addressOf(plan.create(lossFeed, [pool], i === 0 ? lossFeed : `${lossFeed}${i}`)) };
+  });
+  const { grants, ...adapters } = market.createAdapters(plan, core);
+  const scored = { market, parameters, chainId };
+  const markets = collateralMarkets(scored, adapters);
+  const pools = losses.flatMap((pool, i) => poolMarkets(scored, pool, i === 0 ? markets : [], adapters));
+  const forecasts = forecastMarkets(scored, adapters);
+  const scoreIds = scoreIdsOf(markets, pools, forecasts);
+  const caps = planTrailingCaps(plan, core, { ...input, chainId, scoreIds });
+  const deleverager = planDeleverager(plan, core, { ...input, scoreIds });
+  const governance = input.planGovernor?.(plan, { ...core, caps, deleverager }) ?? null;
+  const canceller = input.planCanceller?.(plan, { ...core, caps, deleverager }) ?? null;
+  const { timelock, oracle, history, bonds } = core;
+  if (input.scoreCondition === true && governance === null) plan.create("ScoreCondition", [oracle]);
+
+  plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));
+  for (const batch of setupBatches(core, markets, [...pools, ...forecasts], input)) {
+    plan.steps.push(...batchSteps(timelock, batch, deployer));
+  }
+  const feeds = markets.map(({ symbol, marketId }) => {
+    const feed = plan.create("ScoreFeed", [oracle, marketId, history], `${symbol}ScoreFeed`);
+    return [symbol, addressOf(feed)] as const;
+  });
+  const guarded = [...markets, ...forecasts.filter(({ guardian }) => guardian !== null)];
+  const policies = [
+    ...policyBatches(core, guarded, pools, market.rehearsalGas),
+    ...(caps?.batches ?? []),
+    ...(deleverager?.batches ?? []),
+  ];
+  const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
+  plan.steps.push(...policySteps.map(([schedule]) => schedule));
+  if (governance !== null) plan.steps.push(...batchSteps(timelock, governance.setup, deployer));
+  plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
+
+  plan.steps.push(...grants, ...(caps?.grants ?? []), ...policySteps.map(([, execute]) => execute));
+  plan.steps.push(...(market.handOver?.(addressOf(timelock)) ?? []));
+  return {
+    ...core,
+    ...adapters,
+    markets,
+    /** The markets of reserves that have a policy: `markets`, and those of `forecasts` that the guardian follows. */
+    guarded,
+    pools,
+    /** Members score these only with a model that carries the forecasters. */
+    forecasts,
+    /** Null where no cap trails usage. */
+    caps,
+    /** Null where the parameters have none. */
+    deleverager,
+    /** Null without a governor. */
+    governance,
+    /** Null unless the DAO's own governor gets the gate. */
+    canceller,
+    scoreFeeds: Object.fromEntries(feeds),
+    /** Operations of the timelock that wait for the adapters' roles. */
+    policyOperations: policies.map(({ calls }) => operationOf(calls)),
+  };
+};
+
+/** The same on a protocol that the commands know. */
+export const planOnProtocol = async <A extends Adapters>(
+  plan: Plan,
+  input: Omit<MarketInput, "market"> & { readonly protocol: Protocol<A> },
+  deployer: string,
+) => {
+  const { protocol } = input;
+  return { ...(await planOnMarket(plan, { ...input, market: protocol }, deployer)), protocol };
+};
+
+/** The same on an Aave market. */
+export const planBreakwater = async (plan: Plan, input: BreakwaterInput, deployer: string) =>
+  planOnProtocol(plan, { ...input, protocol: await onAave(plan, input, deployer) }, deployer);
+
+/** Two Aave markets on one chain have a Breakwater each. */
+export const planName = ({ deploymentId = "", aave }: Pick<BreakwaterInput, "deploymentId" | "aave">) =>
+  `${deploymentId} ${addressOf(aave.provider)}`;
+
+/** A Breakwater on a market of any protocol. */
+export type OwnBreakwater = Awaited<ReturnType<typeof planOnMarket<Adapters>>>;
+
+/** A Breakwater on any protocol that the commands know. */
+export type AnyBreakwater = Awaited<ReturnType<typeof planOnProtocol<Adapters>>>;
+
+/** A deployed Breakwater on Aave: its contracts, its markets in the order of the signed vectors, a score feed for each. */
+export type Breakwater = Awaited<ReturnType<typeof planBreakwater>>;
