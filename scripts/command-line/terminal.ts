@@ -30,3 +30,6 @@ export function startProgress(total: number, write = say, now = () => performanc
     write(`${words}; about ${duration(((time - since.time) * left) / (since.left - left))} left.`);
   };
 }
+
+/** A line of a command's result, on standard output. */
+export const print = (line: string): void => void process.stdout.write(`${line}\n`);

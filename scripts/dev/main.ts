@@ -5,10 +5,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { artifacts } from "hardhat";
 import { messageOf } from "../../committee/lib/errors.ts";
 import type { DashboardState } from "../../committee/page/dashboard/types.ts";
+import { print } from "../command-line/terminal.ts";
 import { startChain } from "../local-chain/chain.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
 import { addressOf } from "../deploy/engine/plan.ts";
-import { say } from "../deploy/targets/pool/target.ts";
 import { DEVELOPER, VISITOR } from "./accounts.ts";
 import { openBook } from "./book.ts";
 import { Controls } from "./controls.ts";
@@ -77,7 +77,7 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
   const { chain } = site;
   const { members, contracts, market, time } = await prepareChain(site);
 
-  say("Starting four nodes, a keeper and the web app.");
+  print("Starting four nodes, a keeper and the web app.");
   const { USDC = "", DAI = "" } = contracts.deployment.input.protocol.tokens;
   const { nodes: started, pageUrl } = await startNodes(chain, members, market.router, [USDC, DAI]);
   nodes.push(...started);
@@ -91,7 +91,7 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
 
     writeFileSync(PROPOSAL_FILE, PROPOSAL);
     writeKey("visitor", VISITOR);
-    say(describeSystem(chain, contracts, ports, folder));
+    print(describeSystem(chain, contracts, ports, folder));
 
     for (;;) {
       await delay(TICK_MS);
@@ -105,17 +105,17 @@ async function run(site: Site, ports: Ports, folder: string, nodes: RunningNode[
 async function prepareChain(site: Site) {
   const { chain } = site;
 
-  say("Putting Aave v3.6 and Uniswap v3 on a new chain.");
+  print("Putting Aave v3.6 and Uniswap v3 on a new chain.");
   const token = await createVotes(chain);
   const members = await createMembers();
   const pool = await createMarket(site, members.map(memberFileOf));
   const market = await OutsideMarket.open(chain, pool);
 
-  say("Deploying Breakwater and its governor.");
+  print("Deploying Breakwater and its governor.");
   const deployment = await deploySuite(site, pool, { token, secondFeeds: market.secondFeeds });
   const contracts = await connectContracts(chain, deployment);
 
-  say("Opening the loans and two votes, and taking the candidate models into shadow.");
+  print("Opening the loans and two votes, and taking the candidate models into shadow.");
   await market.pass(deployment.chain.provider, Date.now() / 1_000);
   await beginEpoch(chain, deployment);
   await shadowCandidates(chain, deployment);

@@ -4,8 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { usdIn } from "../../committee/pool/loan.ts";
 import { count } from "../assess/words.ts";
-import { printable } from "../command-line/terminal.ts";
-import { say } from "../deploy/targets/pool/target.ts";
+import { print, printable } from "../command-line/terminal.ts";
 import { HOST } from "../dev/ports.ts";
 import type { Ports } from "../dev/ports.ts";
 import { startServer } from "../dev/server.ts";
@@ -31,7 +30,7 @@ export function main(options: ForkOptions, ports: Ports): Promise<never> {
 async function run(system: System, ports: Ports, folder: string): Promise<never> {
   const { fork, committee } = system;
 
-  say(`Starting ${committee.members.length} nodes and the web app.`);
+  print(`Starting ${committee.members.length} nodes and the web app.`);
   const clock = await startNodes(system);
   const controls = new ForkControls(system, clock);
   const { pageUrl } = clock.committee;
@@ -43,7 +42,7 @@ async function run(system: System, ports: Ports, folder: string): Promise<never>
     visitor: fork.accounts.visitor.address,
     readTime: fork.now,
   });
-  say(describeSystem(system, ports, folder));
+  print(describeSystem(system, ports, folder));
 
   for (;;) {
     await delay(TICK_MS);

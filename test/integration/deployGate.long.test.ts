@@ -76,7 +76,7 @@ describe("A gate without a lending pool", function () {
     await ensureCreate2Factory(dao.deployer);
     // Enough for the first contracts, and not for all.
     await connection.networkHelpers.setBalance(dao.deployer.address, 8n * 10n ** 15n);
-    expect(await readRefusal(gate.deploy("deployer"))).to.contain("done  Create ModelRegistry");
+    expect(await readRefusal(gate.deploy("deployer"))).to.contain("done    1 Create ModelRegistry");
     await connection.networkHelpers.setBalance(dao.deployer.address, 10n ** 20n);
 
     expect(await gate.deploy("deployer"))

@@ -106,7 +106,7 @@ describe("npx breakwater deploy with a governor", function () {
     expect(await example.deploy("deployer"))
       .to.contain("risk.strictFrom is 3000, reviewed 3500")
       .and.contain("no call fails")
-      .and.contain("Only a vote decides this");
+      .and.contain("These calls take a vote of the DAO");
     await voteThrough(example);
     await example.deploy("deployer");
     expect(await example.check()).to.match(GREEN);

@@ -5,6 +5,8 @@ import { callOf, decodeAnswer } from "../engine/plan.ts";
 import type { Call, Plan } from "../engine/plan.ts";
 import { RUNG_NAMES } from "../schemas/policies.ts";
 import type { GuardianParameters, ReserveTerms, StewardParameters } from "../schemas/policies.ts";
+import type { CollateralMarket } from "../targets/pool/markets.ts";
+import { compareRatios } from "./calm-values.ts";
 
 // What any protocol's adapters must be able to do for a file's policies, asked through their interfaces alone.
 
@@ -101,20 +103,20 @@ export function readAdapters(
 }
 
 /** Before a steward's policy is set, the protocol must have the ratios that were reviewed. */
-export function findOtherRatios({ symbol, reserve, moved, ratios }: AdapterAnswers): readonly string[] {
+export function findOtherRatios(
+  market: AdapterAnswers & Pick<CollateralMarket, "baselines">,
+): readonly string[] {
+  const { symbol, reserve, moved, ratios } = market;
   if (moved.length === 0) return [];
   if (ratios === null)
     return [`The collateral adapter does not know ${symbol}: correct its token, or the market's target.`];
 
-  const { ltvBps, liquidationThresholdBps } = ratios;
-  const isAsReviewed =
-    Number(ltvBps) === reserve.ltvBps && Number(liquidationThresholdBps) === reserve.liquidationThresholdBps;
-  if (isAsReviewed || !moved.includes("ltv")) return [];
+  const problem = compareRatios(market, reserve, {
+    ltv: ratios.ltvBps,
+    threshold: ratios.liquidationThresholdBps,
+  });
 
-  return [
-    `${symbol} has an LTV of ${ltvBps} and a threshold of ${liquidationThresholdBps} bps on this market, and the parameters say ` +
-      `${reserve.ltvBps} and ${reserve.liquidationThresholdBps}: review its policies again, then correct reserves.${symbol}.`,
-  ];
+  return problem !== null && moved.includes("ltv") ? [problem] : [];
 }
 
 const hasBit = (bits: bigint | null, index: number): boolean => ((bits ?? 0n) >> BigInt(index)) % 2n === 1n;

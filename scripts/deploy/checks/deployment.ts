@@ -15,7 +15,7 @@ import type { CheckInput } from "./roles.ts";
 import { differencesOf } from "./differences.ts";
 import { askChain, findFineSteps, roundByAdapter } from "./fine-steps.ts";
 import type { KnownFault } from "./known-faults.ts";
-import { addressOf, openSteps } from "../engine/plan.ts";
+import { Plan, addressOf, openSteps } from "../engine/plan.ts";
 import type { EventsOf } from "../../protocols/protocol.ts";
 import type { Replacement } from "../targets/replacement/standing.ts";
 
@@ -174,6 +174,11 @@ function listReplacementParts({ replacing, revocations = [] }: CheckInput): read
 /** ITrailingCaps.Reason. */
 const OWNED_BY_STEWARD = 3n;
 
+export async function* checkAllCode(rpc: CheckInput["rpc"], plan: Plan): AsyncGenerator<Finding> {
+  for (const one of plan.contracts)
+    yield { what: `code of ${one.id} at ${one.address}`, ...(await checkCode(rpc, one, plan)) };
+}
+
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
@@ -216,11 +221,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
     ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
     ...(canceller === null ? [] : [[GATE_PART, canceller.differences] as const]),
   ];
-  for (const contract of plan.contracts)
-    yield {
-      what: `code of ${contract.id} at ${contract.address}`,
-      ...(await checkCode(rpc, contract, plan)),
-    };
+  yield* checkAllCode(rpc, plan);
   for (const [what, compare] of parts) yield { what, differences: await answered(compare) };
 }
 

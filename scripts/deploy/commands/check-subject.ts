@@ -1,7 +1,7 @@
 // What `check` compares with the chain, for each kind of parameters file.
 import { checkDeployment } from "../checks/deployment.ts";
 import type { Finding } from "../checks/deployment.ts";
-import { checkAlone, isDeleveragerAlone, openAlone } from "../targets/deleverager/target.ts";
+import { checkAlone, isDeleveragerAlone, openAlone } from "../targets/deleverager/open.ts";
 import { checkGate } from "../targets/gate/check.ts";
 import { isGateAlone, readGateParameters } from "../schemas/gate.ts";
 import { openGate } from "../targets/gate/open.ts";

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { getAddress } from "ethers";
 import { readMember } from "../../../committee/commands/keys.ts";
+import { print } from "../../command-line/terminal.ts";
 import { cancellerSchema, toCancellerTerms } from "../schemas/canceller.ts";
 import { openCanceller } from "../targets/gate/canceller/open.ts";
 import { DeployError, openChain } from "../engine/chain.ts";
@@ -17,15 +18,14 @@ import { REQUEST_LIMITS } from "../targets/gate/past/request-limit.ts";
 import { adviseOnElevated, describePast } from "../targets/gate/past/words.ts";
 import { Plan } from "../engine/plan.ts";
 import { findDefaultWindow } from "../targets/gate/score-window.ts";
-import { say } from "../targets/pool/target.ts";
 
 async function showPast(input: PastInput): Promise<void> {
-  say(`Reading the DAO's past, with at most ${REQUEST_LIMITS.total.toLocaleString("en")} requests.`);
+  print(`Reading the DAO's past, with at most ${REQUEST_LIMITS.total.toLocaleString("en")} requests.`);
   const past = await readPast(input);
-  say(`\n${describePast(past, input.terms)}\n`);
+  print(`\n${describePast(past, input.terms)}\n`);
 
   const advice = past && adviseOnElevated(past, input.terms);
-  if (advice !== null) say(`${advice}\n`);
+  if (advice !== null) print(`${advice}\n`);
 }
 
 /** Writes the parameters of a gate for this governor, unless `deploy` would refuse them. */
@@ -61,13 +61,13 @@ export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof d
   mkdirSync(dirname(out), { recursive: true });
   writeFileSync(out, `${JSON.stringify(json, null, 2)}\n`, { flag: "wx" });
 
-  say(`The gate fits ${dao.name}. Its committee scores proposals every ${oracle.roundLength} seconds.`);
-  for (const notice of notices) say(notice);
+  print(`The gate fits ${dao.name}. Its committee scores proposals every ${oracle.roundLength} seconds.`);
+  for (const notice of notices) print(notice);
 
   const terms = toCancellerTerms(canceller, findDefaultWindow(dao, undefined));
   await showPast({ chain, dao, terms, roundLength: oracle.roundLength, fromBlock: 0 });
 
-  say(
+  print(
     members.length > 0
       ? `Review ${out}, and see the plan: npx breakwater deploy --parameters ${out} --rpc URL`
       : `${out} has no members yet: add four or more to committee.members, each as { "signer": ADDRESS } from its member.json.`,

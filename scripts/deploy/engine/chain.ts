@@ -144,10 +144,27 @@ export function createSender(
       await clock.sleep(POLL_MS[tries] ?? 1_000, FOREVER);
   };
 
+  /** geth takes one transaction at a time from an account with a delegation (EIP-7702), and its pool lags behind its blocks. */
+  const submit = async (title: string, call: WalletCall) => {
+    for (const end = clock.now() + PATIENCE_MS; clock.now() < end; await clock.sleep(1_000, FOREVER)) {
+      const wallet = createGasWallet(key, chainId, rpc, NO_STORE);
+      try {
+        return { wallet, sent: await wallet.submit(call, undefined, FOREVER) };
+      } catch (error) {
+        if (!(error instanceof ChainError)) throw error;
+        if (error.code === "NO_GAS_MONEY")
+          throw new DeployError(`${address} cannot pay for "${title}": send it currency.`, error);
+        if (!error.message.includes("delegated account")) throw error;
+      }
+    }
+
+    throw new DeployError(
+      `"${title}" was refused, because ${address} has a delegation (EIP-7702) and another transaction waiting: run this again once that is mined, or use another key.`,
+    );
+  };
   return {
     address,
     send: async ({ title, to, data }) => {
-      const wallet = createGasWallet(key, chainId, rpc, NO_STORE);
       const call: WalletCall = {
         round: 0n,
         to: to as WalletCall["to"],
@@ -157,10 +174,7 @@ export function createSender(
         priority: "replace",
       };
 
-      const sent = await wallet.submit(call, undefined, FOREVER).catch((error: unknown) => {
-        if (!(error instanceof ChainError) || error.code !== "NO_GAS_MONEY") throw error;
-        throw new DeployError(`${address} cannot pay for "${title}": send it currency.`, error);
-      });
+      const { wallet, sent } = await submit(title, call);
       const used = sent && wallet.find(sent.nonce);
       const receipt = used && (await waitForReceipt(used, wallet));
 
@@ -172,28 +186,37 @@ export function createSender(
   };
 }
 
+/** All that waiting for finality needs of a chain. */
+export interface FinalitySource {
+  readonly rpc: Pick<Rpc, "send"> & { head(signal: AbortSignal): Promise<{ readonly number: bigint }> };
+}
+
 /** Of `geth --dev`. */
 const DEV_CHAIN = "0x539";
 
 /** A chain of Hardhat's or Anvil's, which may be a fork of any other, or geth's own for trials: it undoes no block by itself. */
-export async function isLocal({ rpc }: Pick<Chain, "rpc">): Promise<boolean> {
+export async function isLocal({ rpc }: FinalitySource): Promise<boolean> {
   const client = await rpc.send("web3_clientVersion", [], FOREVER).catch(() => "");
   if (/^geth\/v1\./i.test(String(client))) return (await rpc.send("eth_chainId", [], FOREVER)) === DEV_CHAIN;
   return /hardhat|edr|anvil|ganache/i.test(String(client));
 }
 
+/** Null if the endpoint names none, as on a chain without finality. */
+export async function readFinalBlock({ rpc }: FinalitySource): Promise<bigint | null> {
+  const block = await rpc
+    .send("eth_getBlockByNumber", ["finalized", false], FOREVER)
+    .catch((error: unknown) => {
+      if (error instanceof ChainError && error.code !== "RPC_REFUSED") throw error;
+      return null;
+    });
+
+  return block === null ? null : BigInt((block as { readonly number: string }).number);
+}
+
 /** Waits until the newest block can no longer be undone, as the chain defines it. */
-export async function waitForFinality(
-  { rpc }: Pick<Chain, "rpc">,
-  clock: Clock = systemClock,
-): Promise<void> {
-  if (await isLocal({ rpc })) return;
-  const { number } = await rpc.head(FOREVER);
-  for (;;) {
-    const final = (await rpc.send("eth_getBlockByNumber", ["finalized", false], FOREVER)) as {
-      number?: string;
-    } | null;
-    if (BigInt(final?.number ?? "0x0") >= number) return;
-    await clock.sleep(5_000, FOREVER);
-  }
+export async function waitForFinality(chain: FinalitySource, clock: Clock = systemClock): Promise<void> {
+  if (await isLocal(chain)) return;
+
+  const { number } = await chain.rpc.head(FOREVER);
+  while (((await readFinalBlock(chain)) ?? 0n) < number) await clock.sleep(5_000, FOREVER);
 }

@@ -16,6 +16,7 @@ export async function ensureCreate2Factory(payer: Signer): Promise<void> {
   const provider = payer.provider as Provider;
   if ((await provider.getCode(CREATE2_FACTORY)) !== "0x") return;
   const { from, gasLimit, gasPrice } = Transaction.from(CREATION);
-  await (await payer.sendTransaction({ to: from, value: gasLimit * (gasPrice ?? 0n) })).wait();
+  const value = gasLimit * (gasPrice ?? 0n) - (await provider.getBalance(from ?? ""));
+  if (value > 0n) await (await payer.sendTransaction({ to: from, value })).wait();
   await (await provider.broadcastTransaction(CREATION)).wait();
 }

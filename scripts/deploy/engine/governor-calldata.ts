@@ -229,3 +229,6 @@ async function submitAs(
   }
   return { description, progress: undefined, forms: { propose, queue: null, execute: null } };
 }
+
+export const numberTitle = (text: string, attempt: number): string =>
+  attempt === 1 ? text : text.replace(/$/m, ` (${attempt})`);

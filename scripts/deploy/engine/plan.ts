@@ -59,8 +59,16 @@ export function decodeAnswer<C extends BaseContract, Name extends keyof C & stri
   }
 }
 
+export const isSameCall = (a: Call, b: Call): boolean => a.to === b.to && a.data === b.data;
+
+/** The steps that are treated in a way of their own. A title is only for people, and decides nothing. */
+export type StepKind = "creation" | "role" | "listing" | "policy" | "closing";
+
 /** One transaction. */
 export interface Step extends Call {
+  readonly kind?: StepKind | undefined;
+  /** The id of the contract that a creation makes. */
+  readonly creates?: string;
   /** What it does, as the plan shows it. */
   readonly title: string;
   /** Whose right it takes; null where anybody may send it. */
@@ -114,7 +122,9 @@ export interface RenewedContract {
 /** Sends a transaction and resolves once it is mined; rejects with the reason where the chain refuses it. */
 export interface Sender {
   readonly address: string;
-  send(step: Call & Pick<Step, "title">): Promise<void>;
+  /** On a fork, it sends in the name of whoever has the right. */
+  readonly actsForAll?: boolean;
+  send(step: Call & Pick<Step, "title"> & Partial<Pick<Step, "by">>): Promise<void>;
 }
 
 const BASE_GAS = 21_000;
@@ -192,6 +202,8 @@ export class Plan {
     this.contracts.push({ id, artifact, address, code });
     const data = salt + code.slice(2);
     this.steps.push({
+      kind: "creation",
+      creates: id,
       title: `Create ${id}`,
       by: null,
       to: CREATE2_FACTORY,
@@ -226,7 +238,8 @@ export async function carryOut(
 ): Promise<readonly Step[]> {
   for (const [index, step] of steps.entries()) {
     if (await isDone(step)) continue;
-    if (step.by !== null && step.by !== sender.address) return openSteps(steps.slice(index));
+    if (step.by !== null && step.by !== sender.address && sender.actsForAll !== true)
+      return openSteps(steps.slice(index));
     await sender.send(step);
     onSent(step);
   }

@@ -90,14 +90,18 @@ const delayOf = async (timelock: TimelockController): Promise<bigint | null> => 
   }
 };
 
-/** Makes the calls from the executor's address on a copy of the chain's state; the reason where one of them fails. */
-export const rehearse = async (
+/** `failed` has the call's index and what it reverted with. `partly passed` leaves out the calls of the governor itself. */
+type SimulationResult =
+  | { readonly outcome: "passed" | "partly passed" | "untried" }
+  | { readonly outcome: "failed"; readonly action: number; readonly reason: string };
+
+/** Makes the calls from the executor's address on a copy of the chain's state. */
+export const simulate = async (
   steps: readonly Call[],
   executor: string,
   { rpc }: Pick<Chain, "rpc">,
-  explain: (data: string) => string,
   governor = executor,
-): Promise<string> => {
+): Promise<SimulationResult> => {
   const signal = new AbortController().signal;
   const from = lowerHex(executor);
   const { hash: blockHash } = await rpc.head(signal);
@@ -123,14 +127,35 @@ export const rehearse = async (
   // From Amsterdam on, new state is paid for above the cap of EIP-7825.
   const capped = await tryWith(GAS);
   const result = capped?.reverts && gas > GAS ? ((await tryWith(gas)) ?? capped) : capped;
-  if (result === null)
-    return "This endpoint cannot try the calls: it takes no eth_call with state overrides.";
-  if (result.reverts === null && result.skipped.length > 0)
-    return "Tried on a copy of the chain's state, except the calls of the governor itself: no call fails.";
-  if (result.reverts === null) return "Tried on a copy of the chain's state: every call goes through.";
-  const { action, reason } = result.reverts;
-  return `Tried on a copy of the chain's state: call ${action} FAILS with ${explain(reason)}.`;
+  if (result === null) return { outcome: "untried" };
+  if (result.reverts !== null) return { outcome: "failed", ...result.reverts };
+
+  return { outcome: result.skipped.length > 0 ? "partly passed" : "passed" };
 };
+
+const OUTCOMES = {
+  passed: "Tried on a copy of the chain's state: every call goes through.",
+  "partly passed":
+    "Tried on a copy of the chain's state, except the calls of the governor itself: no call fails.",
+  untried: "This endpoint cannot try the calls: it takes no eth_call with state overrides.",
+};
+
+export const describeSimulation = (result: SimulationResult, explain: (data: string) => string): string =>
+  result.outcome === "failed"
+    ? `Tried on a copy of the chain's state: call ${result.action} FAILS with ${explain(result.reason)}.`
+    : OUTCOMES[result.outcome];
+
+/** Simulates the calls, and resolves with a sentence for people. */
+export const rehearse = async (
+  steps: readonly Call[],
+  executor: string,
+  chain: Pick<Chain, "rpc">,
+  explain: (data: string) => string,
+  governor = executor,
+): Promise<string> => describeSimulation(await simulate(steps, executor, chain, governor), explain);
+
+export const describeStep = ({ title, reason }: Step): string =>
+  reason === undefined ? title : `${title}: ${reason}`;
 
 interface ProposalInput {
   readonly steps: readonly Step[];
@@ -140,7 +165,7 @@ interface ProposalInput {
   readonly others: Others;
   readonly now: number;
   /** Where the executor is its timelock. */
-  readonly governor?: string;
+  readonly governor?: string | undefined;
   /** Markdown whose first line is the title. */
   readonly description?: string | undefined;
   /** The governor's calldata, where the caller has found it already. */
@@ -170,12 +195,10 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     ...(delay === null ? {} : { timelock: { scheduleBatch, executeBatch } }),
   };
   const names = namesIn(plan, others);
-  const lines = steps.map(({ title, reason, to, data }, i) =>
-    [
-      `${i + 1}. ${title}${reason === undefined ? "" : `: ${reason}`}.`,
-      "",
-      ...describeCall(to, data, names, "       "),
-    ].join("\n"),
+  const lines = steps.map((step, i) =>
+    [`${i + 1}. ${describeStep(step)}.`, "", ...describeCall(step.to, step.data, names, "       ")].join(
+      "\n",
+    ),
   );
   const tried = await rehearse(steps, executor, chain, explainWith(plan), input.governor);
   const heading = description.includes("\n") ? "## The calls\n\n" : "";

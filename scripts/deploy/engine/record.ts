@@ -1,13 +1,17 @@
-import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import type { ErrorDescription, Interface } from "ethers";
+import { ZeroAddress } from "ethers";
+import type { ErrorDescription, Interface, Provider } from "ethers";
 import { z } from "zod";
 import { readJsonFile } from "../../../committee/lib/json-file.ts";
+import { findOwnMulticall } from "../test-chain/setup.ts";
 import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
 import type { Artifact, BuildInfo } from "./artifacts.ts";
 import type { Breakwater } from "../targets/pool/plan.ts";
 import type { Cancelling } from "../targets/pool/core.ts";
 import { ParametersError, parseWith } from "../parameters.ts";
+import { TIMEOUT_MS, openChain } from "./chain.ts";
+import { openSteps } from "./plan.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
 
 const contractSchema = z.object({ address: z.string(), constructorArguments: z.string() });
@@ -73,6 +77,12 @@ export const toCancellerKeys = ({ fromBlock, address, formerCancellers = [] }: C
   ...(formerCancellers.length > 0 && { formerCancellers: [...formerCancellers] }),
 });
 
+/** Whether the record names one of these contracts as live. */
+export const namesAnyOf = (
+  record: DeploymentRecord | undefined,
+  contracts: readonly Pick<PlannedContract, "id" | "address">[],
+): boolean => contracts.some(({ id, address }) => record?.contracts[id]?.address === address);
+
 const fileIn = (folder: string): string => join(folder, "deployment.json");
 
 /** Undefined where there is none yet. Refuses a record of another chain. */
@@ -86,6 +96,59 @@ export const readRecord = (folder: string, chainId: number): DeploymentRecord | 
     `${file} is of chain ${record.chainId}, and the endpoint serves ${chainId}: name another --rpc, or rename the parameters to begin anew.`,
   );
 };
+
+export const readRecordText = (folder: string): string | null =>
+  existsSync(fileIn(folder)) ? readFileSync(fileIn(folder), "utf8") : null;
+
+/** The endpoint's chain, which must be the file's, and what earlier runs of that file have recorded. */
+export async function openRecord(
+  file: string,
+  { name, chainId }: { readonly name: string; readonly chainId: number },
+  url: string,
+  timeoutMs = TIMEOUT_MS,
+) {
+  const chain = await openChain(url, timeoutMs);
+  if (chainId !== chain.chainId)
+    throw new ParametersError(
+      `${file} is for chain ${chainId}, the endpoint serves ${chain.chainId}: name another --rpc.`,
+    );
+
+  const folder = join("deployments", name);
+  return { chain, folder, record: readRecord(folder, chainId) };
+}
+
+interface RecordedChain {
+  readonly chainId: number;
+  readonly provider: Provider;
+}
+
+/** The block in which the first run began. A local chain may have been started anew since. */
+export async function findFromBlock(folder: string, { chainId, provider }: RecordedChain): Promise<number> {
+  return Math.min(readRecord(folder, chainId)?.fromBlock ?? Infinity, await provider.getBlockNumber());
+}
+
+/**
+ * Records a gate or a deleverager that is deployed alone.
+ * @param live The record, if its contracts stand.
+ */
+export async function recordWithoutMarkets(
+  { folder, chain, plan }: { readonly folder: string; readonly chain: RecordedChain; readonly plan: Plan },
+  live: DeploymentRecord | undefined,
+  deployer: string | undefined,
+  sections: object,
+): Promise<void> {
+  // Contracts that stand without a record may be of any age.
+  const isOfAnyAge = !existsSync(fileIn(folder)) && (await openSteps(plan.steps)).length < plan.steps.length;
+
+  const about = {
+    chainId: chain.chainId,
+    deployer: live?.deployer ?? deployer ?? ZeroAddress,
+    fromBlock: isOfAnyAge ? 0 : await findFromBlock(folder, chain),
+    multicall: await findOwnMulticall(chain.provider),
+    ...sections,
+  };
+  writeRecord(folder, plan, { markets: [], scoreFeeds: {} }, about, live !== undefined);
+}
 
 /**
  * Writes what others import: addresses, markets, and for each contract the input with which an explorer verifies it.

@@ -1,10 +1,11 @@
 import { AbiCoder, ZeroAddress, ZeroHash, id as hashOfText, keccak256 } from "ethers";
 import type { TimelockController } from "../../../types/ethers-contracts/index.ts";
 import { callOf, stepOf } from "./plan.ts";
-import type { Call, Step } from "./plan.ts";
+import type { Call, Step, StepKind } from "./plan.ts";
 
 /** Calls that the timelock makes in one transaction, which may use 16.8M gas (EIP-7825). */
 export interface Batch {
+  readonly kind?: StepKind | undefined;
   readonly title: string;
   readonly calls: readonly Call[];
   /** What the calls are expected to use. */
@@ -39,7 +40,7 @@ const EVENT_BYTE_GAS = 8;
 /** A batch's two transactions, while the timelock has no delay. What `proposer` has scheduled anybody executes. */
 export const batchSteps = (
   timelock: TimelockController,
-  { title, calls, gas }: Batch,
+  { kind, title, calls, gas }: Batch,
   proposer: string,
 ): readonly [schedule: Step, execute: Step] => {
   const operation = operationOf(calls);
@@ -51,9 +52,10 @@ export const batchSteps = (
       ...stepOf(`Schedule: ${title}`, proposer, schedule, SCHEDULE_GAS + events, () =>
         timelock.isOperation(operation),
       ),
+      kind,
       operation,
     },
-    { ...stepOf(title, null, execute, gas, () => timelock.isOperationDone(operation)), operation },
+    { ...stepOf(title, null, execute, gas, () => timelock.isOperationDone(operation)), kind, operation },
   ];
 };
 
@@ -97,6 +99,7 @@ export const closing = (
 ): Batch => {
   const left = proposers.includes(deployer) ? [] : ["PROPOSER_ROLE", "CANCELLER_ROLE"];
   return {
+    kind: "closing",
     title: CLOSING,
     calls: [
       ...left.map((role) => callOf(timelock, "revokeRole", [hashOfText(role), deployer])),

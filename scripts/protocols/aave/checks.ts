@@ -5,6 +5,7 @@ import type { AaveOracle, PoolInstance } from "../../../types/ethers-contracts/i
 import { mapInChunks } from "../../../committee/proposals/chain/votes.ts";
 import { MARKET_KIND } from "../../../committee/chain/roster.ts";
 import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../../committee/chain/feeds/feed.ts";
+import { requireRatios } from "../../deploy/checks/calm-values.ts";
 import { AAVE } from "./roles.ts";
 import { DeployError } from "../../deploy/engine/chain.ts";
 import type { BreakwaterInput } from "../../deploy/targets/pool/core.ts";
@@ -27,7 +28,7 @@ export async function checkAaveMarkets(
     : [];
   for (const market of markets) {
     const { symbol, asset, steward, event } = market;
-    const { decimals, ltvBps, liquidationThresholdBps } = parameters.reserves[symbol] ?? {};
+    const { decimals } = parameters.reserves[symbol] ?? {};
     const [configuration] = await aave.pool.getConfiguration(asset);
     const terms = decodeConfiguration(configuration);
     if (terms.active === 0n)
@@ -39,12 +40,7 @@ export async function checkAaveMarkets(
     if (event.kind !== MARKET_KIND.Liquidity) await checkFeed(plan, oracle, market);
     if (steward === null) continue;
     await checkEModes(aave.pool, market, steward.eModes, bitmaps);
-    const [ltv, threshold] = [Number(terms.ltv), Number(terms.threshold)];
-    if (ltv === ltvBps && threshold === liquidationThresholdBps) continue;
-    throw new DeployError(
-      `${symbol} has an LTV of ${ltv} and a threshold of ${threshold} bps on this market, the parameters say ${String(ltvBps)} ` +
-        `and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
-    );
+    requireRatios(market, parameters, terms);
   }
 }
 

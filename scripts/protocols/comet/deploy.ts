@@ -1,5 +1,6 @@
 import { getAddress, ZeroAddress, keccak256 } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
+import { requireRatios } from "../../deploy/checks/calm-values.ts";
 import { DeployError } from "../../deploy/engine/chain.ts";
 import { differencesOf } from "../../deploy/checks/differences.ts";
 import type { CoreContracts } from "../../deploy/targets/pool/core.ts";
@@ -268,7 +269,7 @@ async function checkMarkets({ reader, reviewed, comet, lent }: Market, markets: 
   await checkDecimals(reader, reviewed);
   const ask = ABI.at(addressOf(comet.contract));
   for (const market of markets) {
-    const { symbol, asset, steward } = market;
+    const { symbol, asset } = market;
     const info = await answerOf(reader, ask.getAssetInfoByAddress(asset));
     if (info === null)
       throw new DeployError(
@@ -277,15 +278,10 @@ async function checkMarkets({ reader, reviewed, comet, lent }: Market, markets: 
     const [own, base] = [info.priceFeed, await comet.ask(ask.baseTokenPriceFeed())];
     const inLent = Number(await comet.ask(ask.getPrice(own))) / Number(await comet.ask(ask.getPrice(base)));
     await checkPrice(reader, market, lent, inLent);
-    const [ltv, threshold] = [
-      Number(info.borrowFactor / FACTOR_PER_BPS),
-      Number(info.liquidateFactor / FACTOR_PER_BPS),
-    ];
-    const { ltvBps, liquidationThresholdBps } = reviewed.parameters.reserves[symbol] ?? {};
-    if (steward === null || (ltv === ltvBps && threshold === liquidationThresholdBps)) continue;
-    throw new DeployError(
-      `${symbol} has a borrow factor of ${ltv} and a liquidate factor of ${threshold} bps on this market, the parameters say ` +
-        `${String(ltvBps)} and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
-    );
+    requireRatios(market, reviewed.parameters, {
+      ltv: info.borrowFactor / FACTOR_PER_BPS,
+      threshold: info.liquidateFactor / FACTOR_PER_BPS,
+      words: ["a borrow factor", "a liquidate factor"],
+    });
   }
 }

@@ -4,6 +4,7 @@ import { capIdOf } from "../../../committee/pool/morpho/caps.ts";
 import { describeUnprotected } from "../../../committee/pool/morpho/unprotected.ts";
 import { askVault } from "../../../committee/pool/morpho/vault.ts";
 import type { VaultMarket } from "../../../committee/pool/morpho/vault.ts";
+import { findCalmValue } from "../../deploy/checks/calm-values.ts";
 import { DeployError } from "../../deploy/engine/chain.ts";
 import { differencesOf } from "../../deploy/checks/differences.ts";
 import {
@@ -78,7 +79,7 @@ async function checkCollateral(
     throw new DeployError(
       `The LLTV of ${symbol} is ${lltvs.join(" or ")} bps: correct reserves.${symbol}.liquidationThresholdBps.`,
     );
-  const tokens = cap / 10n ** BigInt(lent.decimals);
+  const tokens = findCalmValue(market, "supplyCap", cap) / 10n ** BigInt(lent.decimals);
   if (tokens >= (reviewed.parameters.steward[symbol]?.supplyCap?.anchorTokens ?? 0)) return;
   throw new DeployError(
     `The vault's cap on ${symbol} is ${tokens} ${lent.symbol}, and no steward raises it: lower steward.${symbol}.supplyCap.anchorTokens to that.`,
@@ -171,7 +172,7 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
       for (const market of markets) {
         const { symbol, asset } = market;
         const cap = await ask(calls.absoluteCap(capIdOf(asset)));
-        if (cap === 0n)
+        if (findCalmValue(market, "supplyCap", cap) === 0n)
           throw new DeployError(
             `The vault may not lend against ${symbol}: correct reserves.${symbol}.token, or remove its policies.`,
           );

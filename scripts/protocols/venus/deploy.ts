@@ -4,7 +4,7 @@ import { ZeroAddress } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { inBps } from "../../../committee/pool/probes.ts";
 import { thresholdAbi, venusAbi } from "../../../committee/pool/compound-v2/abi.ts";
-import { DeployError } from "../../deploy/engine/chain.ts";
+import { requireRatios } from "../../deploy/checks/calm-values.ts";
 import { checkMarkets, describeUncapped } from "../compound-v2/checks.ts";
 import { chooseCappedMarket, listMarketsOf, NATIVE } from "../compound-v2/pool.ts";
 import type { Adapters, CoreContracts } from "../../deploy/targets/pool/core.ts";
@@ -250,24 +250,20 @@ async function checkPermissions(pool: VenusPool, deployed: Deployed<Adapters>): 
 }
 
 /** Refuses a steward's policy that was reviewed for other ratios than the market has. */
-async function checkRatios(pool: VenusPool, { symbol, steward }: CollateralMarket): Promise<void> {
-  if (steward === null) return;
+async function checkRatios(pool: VenusPool, collateral: CollateralMarket): Promise<void> {
+  if (collateral.steward === null) return;
 
   const { comptroller, addresses, reviewed } = pool;
-  const market = chooseCappedMarket(pool, symbol);
+  const market = chooseCappedMarket(pool, collateral.symbol);
   const live = await (pool.kind === "core"
     ? comptroller.ask(venusAbi.at(addresses.comptroller).poolMarkets(0, market))
     : comptroller.ask(thresholdAbi.at(addresses.comptroller).markets(market)));
 
-  const factorBps = Number(inBps(live.collateralFactor));
-  const thresholdBps = Number(inBps(live.threshold));
-  const { ltvBps, liquidationThresholdBps } = reviewed.parameters.reserves[symbol] ?? {};
-  if (factorBps === ltvBps && thresholdBps === liquidationThresholdBps) return;
-
-  throw new DeployError(
-    `${symbol} has a collateral factor of ${factorBps} and a liquidation threshold of ${thresholdBps} bps in this pool, but the ` +
-      `parameters say ${String(ltvBps)} and ${String(liquidationThresholdBps)}: review its policies again, then correct reserves.${symbol}.`,
-  );
+  requireRatios(collateral, reviewed.parameters, {
+    ltv: inBps(live.collateralFactor),
+    threshold: inBps(live.threshold),
+    words: ["a collateral factor", "a liquidation threshold"],
+  });
 }
 
 function listAdvice(pool: VenusPool): readonly string[] {

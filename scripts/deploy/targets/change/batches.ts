@@ -18,7 +18,7 @@ import { gatherEvidence } from "./model-evidence.ts";
 import { describeSeating, describeTrial } from "./model-proposals.ts";
 import type { Seating } from "./model-proposals.ts";
 import { addressOf, callOf } from "../../engine/plan.ts";
-import type { Call } from "../../engine/plan.ts";
+import type { Call, StepKind } from "../../engine/plan.ts";
 import type { Batch } from "../../engine/timelock.ts";
 
 /** What the timelock has to do so that a live deployment is as its file says. */
@@ -35,8 +35,8 @@ export interface Changes {
 const CALL_GAS = 150_000;
 const POLICY_GAS = 2_500_000;
 
-const batchOf = (title: string, calls: readonly Call[], gas = CALL_GAS): Batch[] =>
-  calls.length === 0 ? [] : [{ title, calls, gas: gas * calls.length }];
+const batchOf = (title: string, calls: readonly Call[], gas = CALL_GAS, kind?: StepKind): Batch[] =>
+  calls.length === 0 ? [] : [{ kind, title, calls, gas: gas * calls.length }];
 
 const differs = async (compare: () => Promise<readonly string[]>): Promise<boolean> =>
   (await answered(compare)).length > 0;
@@ -171,7 +171,7 @@ async function marketChanges(input: CheckInput): Promise<Batch[]> {
     if (bound.get(marketId) !== eventHashOf(event))
       calls.push(callOf(parameterFeed, "bind", [marketId, UPDATE_TYPE, asset]));
   }
-  return batchOf(LIST_MARKETS, calls);
+  return batchOf(LIST_MARKETS, calls, CALL_GAS, "listing");
 }
 
 /** The hash of the event with which each market is bound now. */
@@ -214,6 +214,7 @@ async function policyChanges(input: CheckInput): Promise<Batch[]> {
         `Set the policies of ${symbol ?? "the pool"}${markets.some(({ marketId }) => marketId === id) ? "" : "'s losses"}`,
         calls,
         POLICY_GAS + (breakwater.protocol.rehearsalGas ?? 0),
+        "policy",
       ),
     );
   }
@@ -252,7 +253,7 @@ async function readCapChanges({
     if (policyDiffers || (rulesDiffer && adapts)) changes.push(...batches.slice(i, i + 1));
     if (rulesDiffer && !adapts) {
       const call = callOf(contract, "setAdaptiveRules", [marketId, adaptiveRules]);
-      changes.push(...batchOf(`Let the caps of ${symbol} keep a fixed headroom`, [call]));
+      changes.push(...batchOf(`Let the caps of ${symbol} keep a fixed headroom`, [call], CALL_GAS, "policy"));
     }
   }
 

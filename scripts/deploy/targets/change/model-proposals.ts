@@ -140,6 +140,3 @@ export function describeModelProposal(
     steps.find(({ description }) => description !== undefined)?.description?.split("\n") ?? [];
   return [title.endsWith(AND_MORE) ? title : `${title}${AND_MORE}`, ...sections, ...rest].join("\n\n");
 }
-
-export const numberTitle = (text: string, attempt: number): string =>
-  attempt === 1 ? text : text.replace(/$/m, ` (${attempt})`);

@@ -1,6 +1,6 @@
 import { concat, id as hashOfText, toBeHex } from "ethers";
 import { Abi } from "../../../../committee/lib/calls.ts";
-import { LIST_MARKETS, readChanges } from "./batches.ts";
+import { readChanges } from "./batches.ts";
 import type { Changes } from "./batches.ts";
 import { eventsOf } from "../../checks/roles.ts";
 import type { CheckInput } from "../../checks/roles.ts";
@@ -194,7 +194,7 @@ export async function planLive(
     openSteps(plan.steps),
   ]);
   const byVote = await isGovernor(input, proposer);
-  const listsMarkets = changes.batches.some(({ title }) => title === LIST_MARKETS);
+  const listsMarkets = changes.batches.some(({ kind }) => kind === "listing");
   const first = open.filter(
     ({ by, operation = "" }) => by === null && pending.includes(operation) && !listsMarkets,
   );
@@ -209,12 +209,14 @@ export async function planLive(
   const { schedules, executes, waits } = await timelockSteps(input, timed, proposer);
   // A score feed copies its market's event when it is created.
   const needed = open.filter((step) =>
-    step.operation === undefined ? !(listsMarkets && step.title.endsWith("ScoreFeed")) : first.includes(step),
+    step.operation === undefined
+      ? !(listsMarkets && step.creates?.endsWith("ScoreFeed"))
+      : first.includes(step),
   );
   // An adapter keeps its role until the policies that name its successor are due.
   const kept = needed.filter(({ replaces }) => replaces !== true || executes.length === timed.length);
   // An outdated policy has to go before the adapters get the roles that it waits for.
-  const granting = kept.findIndex(({ reason, operation }) => (reason ?? operation) !== undefined);
+  const granting = kept.findIndex(({ kind, operation }) => kind === "role" || operation !== undefined);
   const asked = kept.toSpliced(granting === -1 ? kept.length : granting, 0, ...cancels, ...schedules);
   return {
     steps: [...asked, ...executes, ...votes],

@@ -1,18 +1,15 @@
-import type { SigningKey } from "ethers";
-import { DeployError, createSender, waitForFinality } from "../../engine/chain.ts";
+import { addBaselines } from "../../checks/calm-values.ts";
+import { DeployError } from "../../engine/chain.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { checkDeployment, checkPolicy } from "../../checks/deployment.ts";
-import { askParties } from "../gate/proposal.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";
+import { showDifferences } from "../../engine/show.ts";
+import type { Simulation, Target } from "../../engine/target.ts";
+import { toPoolTarget } from "../pool/target.ts";
 import { planLive } from "./steps.ts";
 import type { LivePlan } from "./steps.ts";
 import type { OpenDeployment } from "../pool/open.ts";
-import { addressOf, carryOut } from "../../engine/plan.ts";
-import type { Step } from "../../engine/plan.ts";
-import { rehearse } from "../../engine/proposal.ts";
-import { explainWith } from "../../engine/record.ts";
-import { record, say, showPlan } from "../pool/target.ts";
-import type { Batch } from "../../engine/timelock.ts";
+import { addressOf } from "../../engine/plan.ts";
 
 export const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDeployment): CheckInput => ({
   ...input,
@@ -21,61 +18,38 @@ export const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDepl
   fromBlock,
 });
 
-/** Shows what `check` shows; returns how many parts differ. */
-async function showDifferences(deployment: OpenDeployment): Promise<number> {
-  let differing = 0;
-  for await (const { what, differences } of checkDeployment(inputOf(deployment))) {
-    if (differences.length > 0) say(`DIFF  ${what}: ${differences.join("; ")}`);
-    differing += Number(differences.length > 0);
-  }
-  return differing;
-}
+/** What takes a live deployment towards its file, as far as the timelock's delay allows. */
+export async function readChangeTarget(
+  deployment: OpenDeployment,
+  signer: string | undefined,
+): Promise<Target> {
+  const { protocol, canceller, steward, markets } = deployment.breakwater;
+  const live = await planLive(inputOf(deployment), [signer, protocol.admin]);
+  const { steps, waiting } = live;
 
-/** Takes a live deployment towards its file, as far as the key and the timelock's delay allow. */
-export async function change(
-  first: OpenDeployment,
-  reopen: () => Promise<OpenDeployment>,
-  key?: SigningKey,
-  signer?: string,
-): Promise<void> {
-  const { admin } = first.input.protocol;
-  let [deployment, differing, sent] = [first, await showDifferences(first), 0];
-  for (;;) {
-    const live = await planLive(inputOf(deployment), [signer, admin]);
-    const { steps, waiting } = live;
-    const voted = (await deployment.breakwater.canceller?.findOpenCalls()) ?? [];
-    await deployment.input.protocol.checkMarkets(await withoutPolicy(deployment));
-    await refuseFineSteps(deployment, await listChangedStewards(deployment));
-    await rehearseChanges(deployment, live);
-    if (sent === 0) await showPlan(deployment, steps, voted);
-    if (sent === 0 && steps.length + voted.length > 0)
-      for (const sentence of await deployment.advice()) say(sentence);
-    const sender = key && createSender(key, deployment.chain, explainWith(deployment.plan));
-    const before = sent;
-    const onSent = ({ title }: Step) => {
-      say(`done  ${String(++sent).padStart(3)} ${title}`);
-    };
-    if (sender !== undefined || steps.length + waiting.length === 0) await record(deployment);
-    const left = sender ? await carryOut(steps, sender, onSent) : steps;
-    if (sent > before) {
-      await record(deployment);
-      deployment = await reopen();
-      continue;
-    }
-    const asked = left.filter(({ by }) => by !== null);
-    if (asked.length + voted.length > 0 && (sender !== undefined || left[0]?.by !== null))
-      await askParties(deployment, left, sender?.address ?? "", live);
-    if (sender === undefined && left.length > 0)
-      say(`Nothing was sent. Add --send and --key to carry out what that key may.`);
-    for (const sentence of waiting) say(sentence);
-    if (left.length + waiting.length + voted.length > 0) return;
-    if (sent > 0) await waitForFinality(deployment.chain);
-    differing = sent > 0 ? await showDifferences(deployment) : differing;
-    if (differing > 0) await refuseFineSteps(deployment, deployment.breakwater.markets);
-    if (differing > 0) throw new DeployError(CANNOT_MEND);
-    say(`Everything stands as planned. ${deployment.folder}/ has the addresses.`);
-    return;
-  }
+  await protocol.checkMarkets(await addBaselines(steward, await withoutPolicy(deployment)));
+  await refuseFineSteps(deployment, await listChangedStewards(deployment));
+
+  let isAsReviewed: Promise<boolean> | undefined;
+  const compareOnce = () => (isAsReviewed ??= showDifferences(checkDeployment(inputOf(deployment))));
+
+  return {
+    ...toPoolTarget(deployment, live),
+    kind: "change",
+    steps,
+    laterSteps: (await canceller?.findOpenCalls()) ?? [],
+    waiting,
+    simulations: listSimulations(deployment, live),
+    introduce: compareOnce,
+    isRecordDue: steps.length + waiting.length === 0,
+    async conclude() {
+      if (await compareOnce())
+        return `Everything stands as planned. ${deployment.folder}/ has the addresses.`;
+
+      await refuseFineSteps(deployment, markets);
+      throw new DeployError(CANNOT_MEND);
+    },
+  };
 }
 
 const CANNOT_MEND =
@@ -84,25 +58,22 @@ const CANNOT_MEND =
   "A suspended member, a role on the market that is too much and an operation that others scheduled are for the DAO to decide.";
 
 /** The timelock's part is tried before anybody is asked for it, once the contracts, roles and bonds that it needs are there. */
-export async function rehearseChanges(
-  { breakwater, chain, plan }: OpenDeployment,
+export function listSimulations(
+  { breakwater }: OpenDeployment,
   { canBeTried, batches }: LivePlan,
-): Promise<void> {
-  if (!canBeTried) return;
-  const isPolicy = ({ title }: Batch): boolean => /^(Set the policies|Let the caps)/.test(title);
-  const setup = batches.filter((batch) => !isPolicy(batch)).flatMap(({ calls }) => calls);
+): readonly Simulation[] {
+  if (!canBeTried) return [];
+
+  const policies = batches.filter(({ kind }) => kind === "policy");
+  const setup = batches.filter((batch) => !policies.includes(batch)).flatMap(({ calls }) => calls);
+
   // One transaction does not take all policies.
-  for (const { title, calls } of [{ title: "The changes", calls: [] }, ...batches.filter(isPolicy)]) {
-    const tried = await rehearse(
-      [...setup, ...calls],
-      addressOf(breakwater.timelock),
-      chain,
-      explainWith(plan),
-    );
-    if (tried.includes("FAILS"))
-      throw new DeployError(`${title} would fail in the timelock. ${tried} Correct the file.`);
-    if (!tried.startsWith("Tried")) say(tried);
-  }
+  return [{ title: "The changes", calls: [] }, ...policies].map(({ title, calls }) => ({
+    title,
+    executor: addressOf(breakwater.timelock),
+    calls: [...setup, ...calls],
+    remedy: "Correct the file.",
+  }));
 }
 
 /** Markets whose steward is to get another policy. A fault of one that stays holds up no other change. */

@@ -44,7 +44,7 @@ export const planDeleverager = (
       callOf(contract, "setPolicy", [asset, policies.get(asset) ?? NO_POLICY]),
     );
     const batch = { title: "Set the policies of the deleverager", calls, gas: POLICY_GAS * calls.length };
-    return calls.length === 0 ? [] : [batch];
+    return calls.length === 0 ? [] : [{ ...batch, kind: "policy" }];
   };
   /** Each asset whose policy is not the reviewed one, those that the file lacks too, and how it differs. */
   const compare = async (eventsOf: EventsOf): Promise<ReadonlyMap<string, readonly string[]>> => {

@@ -1,9 +1,8 @@
 // How a gate without a lending pool differs from its parameters, and which calls of the DAO mend that.
 import type { Committee } from "../../../../types/ethers-contracts/index.ts";
 import { RULES_HASH } from "../../../../committee/proposals/rules-hash.ts";
-import { checkCode } from "../../checks/code.ts";
 import { hashOf, roleDifferences } from "../../checks/roles.ts";
-import { GATE_PART, answered } from "../../checks/deployment.ts";
+import { GATE_PART, answered, checkAllCode } from "../../checks/deployment.ts";
 import type { Finding } from "../../checks/deployment.ts";
 import { differencesOf } from "../../checks/differences.ts";
 import { DEPLOY_ANEW, RULES } from "./open.ts";
@@ -132,11 +131,7 @@ export async function findVotedCalls(gate: GateDeployment): Promise<readonly Ste
 export async function* checkGate(gate: GateDeployment): AsyncGenerator<Finding> {
   const { chain, plan, canceller } = gate;
 
-  for (const planned of plan.contracts)
-    yield {
-      what: `code of ${planned.id} at ${planned.address}`,
-      ...(await checkCode(chain.rpc, planned, plan)),
-    };
+  yield* checkAllCode(chain.rpc, plan);
 
   for (const [id, contract] of listContractsWithRoles(gate)) {
     const describe = async (): Promise<readonly string[]> =>

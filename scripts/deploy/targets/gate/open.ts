@@ -1,9 +1,8 @@
 // A risk gate without a lending pool. The DAO's timelock is the admin of every contract from its creation on.
-import { join } from "node:path";
 import { ZeroAddress, ZeroHash, id as hashOfText } from "ethers";
 import { RULES_HASH } from "../../../../committee/proposals/rules-hash.ts";
+import { openRecord } from "../../engine/record.ts";
 import { openCanceller } from "./canceller/open.ts";
-import { openChain } from "../../engine/chain.ts";
 import type { Chain } from "../../engine/chain.ts";
 import { differencesOf } from "../../checks/differences.ts";
 import { readExistingDao } from "./dao/check-governor.ts";
@@ -13,7 +12,6 @@ import { findDefaultRounds } from "./rounds.ts";
 import { ParametersError } from "../../parameters.ts";
 import { Plan, callOf, stepOf } from "../../engine/plan.ts";
 import type { KnownContract } from "../../engine/plan.ts";
-import { readRecord } from "../../engine/record.ts";
 import type { DeploymentRecord } from "../../engine/record.ts";
 
 /** The rules as the registry holds them in the place of a model: their hash, that of their input, and their description. */
@@ -31,15 +29,8 @@ export type GateDeployment = Awaited<ReturnType<typeof openGate>>;
 
 /** Plans the gate on the endpoint's chain. No address depends on who deploys. */
 export async function openGate(reviewed: GateParameters, url: string, { isChecking = false } = {}) {
-  const { file, name, chainId, brake = ZeroAddress } = reviewed;
-  const chain = await openChain(url);
-  if (chainId !== chain.chainId)
-    throw new ParametersError(
-      `${file} is for chain ${chainId}, the endpoint serves ${chain.chainId}: name another --rpc.`,
-    );
-
-  const folder = join("deployments", name);
-  const record = readRecord(folder, chainId);
+  const { file, name, brake = ZeroAddress } = reviewed;
+  const { chain, folder, record } = await openRecord(file, reviewed, url);
   if (record !== undefined && record.members === undefined)
     throw new ParametersError(
       `${folder}/ records a deployment on a lending pool: give ${file} another name.`,

@@ -2,98 +2,55 @@
 import { join } from "node:path";
 import { Interface } from "ethers";
 import { SEATS } from "../../../../committee/proposals/chain/governors/table.ts";
+import { isSameCall } from "../../engine/plan.ts";
+import { describeStep } from "../../engine/proposal.ts";
+import type { Proposal } from "../../engine/target.ts";
 import type { Cancelling } from "../pool/core.ts";
-import { findSubmission, limitSteps } from "../../engine/governor-calldata.ts";
-import type { LivePlan } from "../change/steps.ts";
 import { listSections } from "../change/model-proposals.ts";
 import type { OpenDeployment } from "../pool/open.ts";
-import { addPast } from "./past/section.ts";
 import type { Step } from "../../engine/plan.ts";
-import { proposedSteps, writeProposal } from "../../engine/proposal.ts";
-import { askOthers, say } from "../pool/target.ts";
 
-/** Writes each party's calls. All that the DAO's timelock can do now stands in one proposal for the DAO's governor. */
-export async function askParties(
-  deployment: OpenDeployment,
-  left: readonly Step[],
-  account: string,
-  live?: LivePlan,
-): Promise<void> {
-  const { canceller, protocol } = deployment.breakwater;
-  const next = left[0]?.by;
-  const isDaoNext =
-    canceller !== null && next === canceller.timelock && (next === protocol.admin || next === live?.proposer);
-  if (!isDaoNext) await askOthers(deployment, left, account, live);
-  if (canceller === null) return;
-
-  const voted = await canceller.findOpenCalls();
-  const open = isDaoNext ? [...voted, ...left] : voted;
-  if (open.length > 0) await askDao({ ...deployment, contracts: protocol.contracts }, canceller, open);
-}
-
-interface DaoDeployment extends Pick<OpenDeployment, "plan" | "chain" | "folder"> {
+interface DaoDeployment extends Pick<OpenDeployment, "plan" | "folder"> {
   readonly fromBlock?: number | undefined;
   /** Contracts that the calls name besides those of the plan. */
   readonly contracts?: OpenDeployment["input"]["protocol"]["contracts"];
 }
 
-/** Writes one proposal with these calls of the DAO's timelock, and says how to submit it. */
-export async function askDao(
-  { plan, chain, folder, fromBlock, contracts }: DaoDeployment,
+/** One proposal with these calls of the DAO's timelock, or none if there are no calls. */
+export function listDaoProposals(
+  { plan, folder, fromBlock, contracts }: DaoDeployment,
   canceller: Cancelling,
-  open: readonly Step[],
-): Promise<void> {
+  steps: readonly Step[],
+): readonly Proposal[] {
   const { governor, timelock: executor } = canceller;
-  const steps = await limitSteps(plan, governor, proposedSteps(open));
-  const explained = await addPast(canceller, steps, folder);
-  const describe = (attempt: number): string => describeProposal(explained, steps, attempt);
-  const { description, progress, forms } = await findSubmission(
-    { plan, chain, fromBlock },
-    governor,
+  const proposal: Proposal = {
     steps,
-    describe,
-  );
-
-  const place = join(folder, "dao-proposal");
-  const others = {
-    ...contracts,
-    DaoTimelock: plan.at("TimelockController", executor),
-    DaoGovernor: plan.connect(governor, new Interface(SEATS.flatMap(({ abi }) => abi.fragments))),
+    executor,
+    party: "the DAO",
+    folder: join(folder, "dao-proposal"),
+    governor,
+    fromBlock,
+    contracts: {
+      ...contracts,
+      DaoTimelock: plan.at("TimelockController", executor),
+      DaoGovernor: plan.connect(governor, new Interface(SEATS.flatMap(({ abi }) => abi.fragments))),
+    },
+    describe: (proposed) => describeProposal(canceller, proposed, folder),
   };
-  const about = { steps, executor, chain, plan, others, now: Date.now(), governor, description, forms };
-  const tried = await writeProposal(place, about);
 
-  say(`\nThese calls take a vote of the DAO, whose timelock is ${executor}:`);
-  for (const { title, reason } of steps) say(`  ${title}${reason === undefined ? "" : `: ${reason}`}`);
-  say(`${tried} ${place}/ has the proposal: proposal.md for the voters, and its calldata in calls.json.`);
-  say(
-    progress === undefined
-      ? `Send governor.propose of calls.json to the governor ${governor}. ${forms?.queue === null ? "Then run this again, which writes the proposal's id into the other two calls. " : ""}After the vote send governor.queue, and after the timelock's delay governor.execute.`
-      : `The governor ${governor} has this proposal already. It ${progress}.`,
-  );
-  say(
-    steps.length < open.length
-      ? `Run this again once the proposal is executed: ${open.length - steps.length} more transactions follow it.`
-      : "Run this again once the proposal is executed.",
-  );
+  return steps.length === 0 ? [] : [proposal];
 }
 
-function describeProposal(
-  { activation, explanation }: Cancelling,
+async function describeProposal(
+  canceller: Cancelling,
   steps: readonly Step[],
-  attempt: number,
-): string {
-  const isActivation = ({ to, data }: Step): boolean =>
-    activation.some((one) => one.to === to && one.data === data);
-  const number = attempt === 1 ? "" : ` (${attempt})`;
-  const titles = steps
-    .filter((step) => !isActivation(step))
-    .map(({ title, reason }) => `- ${title}${reason === undefined ? "" : `: ${reason}`}.`)
-    .join("\n");
+  folder: string,
+): Promise<string> {
+  const others = steps.filter((step) => !canceller.activation.some((one) => isSameCall(one, step)));
+  const titles = others.map((step) => `- ${describeStep(step)}.`).join("\n");
   const rest = [titles, ...listSections(steps)].join("\n\n");
+  if (others.length === steps.length) return `Update the DAO's use of Breakwater\n\n${rest}`;
 
-  if (!steps.some(isActivation)) return `Update the DAO's use of Breakwater${number}\n\n${rest}`;
-
-  const text = `Require a higher quorum for risky proposals${number}\n\n${explanation}`;
+  const text = `Require a higher quorum for risky proposals\n\n${canceller.explanation}\n\n${await canceller.describePast(folder)}`;
   return rest === "" ? text : `${text}\n\n## What else this proposal does\n\n${rest}`;
 }

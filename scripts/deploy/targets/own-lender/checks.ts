@@ -68,7 +68,7 @@ function checkParameters({ input: { parameters, members, market }, breakwater }:
  */
 async function rehearseAdapters(own: OwnPlan): Promise<string | null> {
   const { plan, input, breakwater, created, grants } = own;
-  const creations = plan.steps.filter(({ title }) => created.some(({ id }) => title === `Create ${id}`));
+  const creations = plan.steps.filter(({ creates }) => created.some(({ id }) => id === creates));
   const steps = await openSteps([...creations, ...grants]);
   const admin = grants.find(({ by }) => by !== null)?.by ?? own.deployer;
 

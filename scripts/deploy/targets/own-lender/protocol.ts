@@ -165,8 +165,10 @@ export function onOwnProtocol(
       grants: [],
     }),
     checkMarkets: async (markets) => {
-      const answers = (await read(ask)).filter((one) => markets.some(({ symbol }) => symbol === one.symbol));
-      const problems = answers.flatMap(findOtherRatios);
+      const problems = (await read(ask)).flatMap((answers) => {
+        const market = markets.find(({ symbol }) => symbol === answers.symbol);
+        return market === undefined ? [] : findOtherRatios({ ...answers, baselines: market.baselines });
+      });
       if (problems.length > 0) throw new DeployError(problems.join(" "));
     },
     checkRoles: async () => (await read(ask)).flatMap(findMissingPowers),

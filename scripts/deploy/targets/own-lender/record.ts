@@ -2,13 +2,13 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { messageOf } from "../../../../committee/lib/errors.ts";
 import { readNetworkParameters } from "../../network-parameters.ts";
+import { record } from "../pool/record.ts";
 import type { OwnPlan } from "./checks.ts";
 import { describeMarket } from "./protocol.ts";
 import { parametersSchema } from "../../parameters.ts";
 import { addressOf } from "../../engine/plan.ts";
 import type { StewardParameters } from "../../schemas/policies.ts";
 import { readRecord, writeJson } from "../../engine/record.ts";
-import { record } from "../pool/target.ts";
 
 /** Where a deployment on one's own protocol is recorded. */
 export interface RecordPlace {

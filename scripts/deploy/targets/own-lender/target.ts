@@ -1,16 +1,20 @@
 import type { Signer } from "ethers";
 import { messageOf } from "../../../../committee/lib/errors.ts";
+import { say } from "../../../command-line/terminal.ts";
 import { DeployError } from "../../engine/chain.ts";
-import { CREATE2_FACTORY, ensureCreate2Factory } from "../../engine/create2-factory.ts";
+import type { FinalitySource } from "../../engine/chain.ts";
+import { CREATE2_FACTORY } from "../../engine/create2-factory.ts";
 import { orNull } from "../../checks/listings.ts";
+import { advance, describeIneffective } from "../../engine/run.ts";
+import { describeCallOfOther } from "../../engine/show.ts";
+import type { Work } from "../../engine/target.ts";
 import { checkOwnPlan } from "./checks.ts";
 import type { OwnPlan } from "./checks.ts";
 import { findRecordPlace, recordOwn } from "./record.ts";
 import type { RecordPlace } from "./record.ts";
-import { callOf, carryOut, openSteps, senderOf, stepOf } from "../../engine/plan.ts";
+import { callOf, openSteps, senderOf, stepOf } from "../../engine/plan.ts";
 import type { Plan, Sender, Step } from "../../engine/plan.ts";
 import { explainWith, revertDataOf } from "../../engine/record.ts";
-import { CLOSING } from "../../engine/timelock.ts";
 
 const CANCEL_GAS = 30_000;
 /** Hex digits of the salt that a call of the factory begins with. */
@@ -27,21 +31,50 @@ export async function carryOutOwn(
 ): Promise<RecordPlace> {
   const place = await findRecordPlace(own);
   const open = await openSteps(own.plan.steps);
-  if (open.length === 0 && place.fromBlock !== undefined) return place;
+  const isComplete = open.length === 0 && place.fromBlock !== undefined;
 
   await refuseChanges(own, open, place);
-  const notices = [...(open.length === 0 ? [] : await checkOwnPlan(own)), await recordOwn(own, place)];
-  for (const notice of notices) if (notice !== null) process.stderr.write(`${notice}\n`);
+  if (open.length > 0) (await checkOwnPlan(own)).forEach(say);
 
-  await ensureCreate2Factory(signer);
-  const steps = await orderSteps(own, place);
-  let left = await carryOut(steps, await createDecodingSender(signer, own.plan));
-  while (actAs !== undefined && typeof left[0]?.by === "string")
-    left = await carryOut(left, actAs(left[0].by));
-  if (left.length > 0) throw new DeployError(askOthers(left, own.deployer));
+  let isRecorded = isComplete;
+  const work: Work<never> = {
+    chain: toFinalitySource(own),
+    plan: own.plan,
+    folder: place.folder,
+    steps: isComplete ? own.plan.steps : await orderSteps(own, place),
+    async record() {
+      const notice = isRecorded ? null : await recordOwn(own, place);
+      if (notice !== null) say(notice);
+      isRecorded = true;
+    },
+  };
 
-  return place;
+  const sender = await createDecodingSender(signer, own.plan);
+  const onFork: Sender | undefined = actAs && {
+    address: sender.address,
+    actsForAll: true,
+    send: ({ by, ...step }) => (by && by !== sender.address ? actAs(by) : sender).send(step),
+  };
+  const { left, ineffective } = await advance(
+    work,
+    { payer: signer, createSender: () => onFork ?? sender },
+    { tell: say },
+  );
+
+  // A script's grant need not be able to tell that it is done.
+  ineffective.map(describeIneffective).forEach(say);
+  if (left.length === 0) return place;
+
+  const calls = left.filter(({ by }) => by !== null && by !== own.deployer).map(describeCallOfOther);
+  throw new DeployError(`${calls.join("\n")}\nOnce that is sent, run this again: it goes on from there.`);
 }
+
+const toFinalitySource = ({ connection, plan }: OwnPlan): FinalitySource => ({
+  rpc: {
+    send: (method, params) => connection.provider.request({ method, params }),
+    head: async () => ({ number: BigInt(await plan.provider.getBlockNumber()) }),
+  },
+});
 
 /** Once the timelock has its delay, other parameters are a change of a live deployment. */
 async function refuseChanges(
@@ -80,7 +113,7 @@ async function orderSteps(own: OwnPlan, { fromBlock }: RecordPlace): Promise<rea
       async () => !(await timelock.isOperationPending(id)),
     ),
   );
-  const closing = plan.steps.filter(({ title }) => title.endsWith(CLOSING));
+  const closing = plan.steps.filter(({ kind }) => kind === "closing");
   const needsOthers = plan.steps.some(({ by }) => by !== null && by !== deployer);
 
   return [
@@ -115,13 +148,4 @@ async function createDecodingSender(signer: Signer, plan: Plan): Promise<Sender>
         );
       }),
   };
-}
-
-function askOthers(left: readonly Step[], deployer: string): string {
-  const theirs = left.filter(({ by }) => by !== null && by !== deployer);
-  const lines = theirs.map(
-    ({ title, by, to, data }) => `"${title}" takes a right of ${String(by)}.\n  to ${to}\n  data ${data}`,
-  );
-
-  return `${lines.join("\n")}\nOnce that is sent, run this again: it goes on from there.`;
 }

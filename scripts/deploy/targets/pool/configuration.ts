@@ -98,5 +98,5 @@ export const policyBatches = (
     ]);
     const own = market.steward === null ? 1_550_000 : 3_900_000;
     const gas = own + rehearsalGas + (losses.length === 0 ? 0 : 1_850_000 + rehearsalGas);
-    return { title: `Set the policies of ${market.symbol}`, calls, gas };
+    return { kind: "policy", title: `Set the policies of ${market.symbol}`, calls, gas };
   });

@@ -28,6 +28,8 @@ interface Market {
 
 /** A collateral, and the fall of its price. */
 export interface CollateralMarket extends Market {
+  /** By `Parameter`, where a live steward has a rule for it. */
+  readonly baselines?: readonly (Readonly<Record<"calm" | "seen", bigint>> | null)[] | undefined;
   readonly symbol: string;
 }
 

@@ -1,18 +1,17 @@
-import { join } from "node:path";
 import { getAddress } from "ethers";
 import { planOnProtocol } from "./plan.ts";
 import type { AnyBreakwater } from "./plan.ts";
 import { openCanceller } from "../gate/canceller/open.ts";
-import { TIMEOUT_MS, openChain } from "../../engine/chain.ts";
+import { TIMEOUT_MS } from "../../engine/chain.ts";
 import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "../../network-parameters.ts";
 import { ParametersError } from "../../parameters.ts";
 import { Plan, addressOf } from "../../engine/plan.ts";
-import type { RenewedContract } from "../../engine/plan.ts";
+import type { RenewedContract, Step } from "../../engine/plan.ts";
 import type { Protocol } from "../../../protocols/protocol.ts";
 import { openProtocol } from "../../../protocols/table.ts";
-import { listCancellers, readRecord } from "../../engine/record.ts";
+import { listCancellers, namesAnyOf, openRecord } from "../../engine/record.ts";
 import { readStandingContracts } from "../replacement/standing.ts";
 import type { Replacement } from "../replacement/standing.ts";
 import type { Replacing } from "../replacement/steps.ts";
@@ -33,15 +32,8 @@ export const openDeployment = async (
   payer: string | undefined,
   { reviewed = readNetworkParameters(file), isChecking = false, timeoutMs = TIMEOUT_MS } = {},
 ) => {
-  const chain = await openChain(url, timeoutMs);
-  const { name, chainId, parameters, members, models, proposers, brake } = reviewed;
-  if (chainId !== chain.chainId) {
-    throw new ParametersError(
-      `${file} is for chain ${chainId}, the endpoint serves ${chain.chainId}: name another --rpc.`,
-    );
-  }
-  const folder = join("deployments", name);
-  const record = readRecord(folder, chainId);
+  const { name, parameters, members, models, proposers, brake } = reviewed;
+  const { chain, folder, record } = await openRecord(file, reviewed, url, timeoutMs);
   if (record?.members !== undefined)
     throw new ParametersError(`${folder}/ records a gate without a pool: give ${file} another name.`);
 
@@ -112,7 +104,7 @@ export const openDeployment = async (
   const revocations = standing.former
     .filter(({ id }) => id.endsWith("Adapter"))
     .flatMap(({ address }) => protocol.listRevocations?.(address) ?? []);
-  plan.steps.push(...revocations);
+  plan.steps.push(...revocations.map((step): Step => ({ ...step, kind: "role" })));
 
   const { notices } = reviewed;
   const listGateNotices = async (): Promise<readonly string[]> => [
@@ -131,6 +123,7 @@ export const openDeployment = async (
     isLive,
     /** Null unless a replacement is open. `plan` and `breakwater` have the contracts that act until it is executed. */
     replacing,
+    hasNewSuccessors: namesAnyOf(record, standing.former),
     revocations,
     notices,
     /** The quorums of the gate in votes, as sentences. */

@@ -6,7 +6,7 @@ import { createCore } from "./core.ts";
 import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
 import { planDeleverager } from "../deleverager/with-committee.ts";
 import { addressOf } from "../../engine/plan.ts";
-import type { Plan } from "../../engine/plan.ts";
+import type { Plan, Step } from "../../engine/plan.ts";
 import type { Protocol } from "../../../protocols/protocol.ts";
 import { batchSteps, closing, operationOf } from "../../engine/timelock.ts";
 import { planTrailingCaps } from "./trailing-caps.ts";
@@ -65,7 +65,8 @@ export const planOnMarket = async <A extends Adapters>(
   if (governance !== null) plan.steps.push(...batchSteps(timelock, governance.setup, deployer));
   plan.steps.push(...batchSteps(timelock, closing(timelock, terms), deployer));
 
-  plan.steps.push(...grants, ...(caps?.grants ?? []), ...policySteps.map(([, execute]) => execute));
+  const roles = [...grants, ...(caps?.grants ?? [])].map((step): Step => ({ ...step, kind: "role" }));
+  plan.steps.push(...roles, ...policySteps.map(([, execute]) => execute));
   plan.steps.push(...(market.handOver?.(addressOf(timelock)) ?? []));
   return {
     ...core,

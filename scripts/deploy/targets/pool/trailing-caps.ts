@@ -58,10 +58,10 @@ export const planTrailingCaps = (
     const title = `Let the caps of ${symbol} trail its usage`;
     const setPolicy = callOf(contract, "setPolicy", [marketId, policy]);
     // A TrailingCaps of an earlier release takes only the policy.
-    if (!isAdaptive(adaptiveRules)) return { title, calls: [setPolicy], gas: POLICY_GAS };
+    if (!isAdaptive(adaptiveRules)) return { kind: "policy", title, calls: [setPolicy], gas: POLICY_GAS };
 
     const setRules = callOf(contract, "setAdaptiveRules", [marketId, adaptiveRules]);
-    return { title, calls: [setPolicy, setRules], gas: POLICY_GAS + ADAPTIVE_RULES_GAS };
+    return { kind: "policy", title, calls: [setPolicy, setRules], gas: POLICY_GAS + ADAPTIVE_RULES_GAS };
   });
   return { contract, adapter, assets, grants, batches };
 };

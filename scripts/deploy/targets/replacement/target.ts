@@ -1,24 +1,26 @@
 // `deploy` while a replacement is open. The file's other changes wait, because they may be meant for a successor.
-import type { SigningKey } from "ethers";
-import { DeployError, createSender } from "../../engine/chain.ts";
+import { print } from "../../../command-line/terminal.ts";
+import { DeployError } from "../../engine/chain.ts";
 import { checkCode } from "../../checks/code.ts";
-import { askParties } from "../gate/proposal.ts";
 import { canHandOver } from "../../checks/known-faults.ts";
-import { inputOf, rehearseChanges } from "../change/target.ts";
+import type { Target } from "../../engine/target.ts";
+import { inputOf, listSimulations } from "../change/target.ts";
 import { planBatches } from "../change/steps.ts";
-import type { LivePlan } from "../change/steps.ts";
 import type { OpenDeployment } from "../pool/open.ts";
-import { addressOf, carryOut, openSteps } from "../../engine/plan.ts";
+import { addressOf, openSteps } from "../../engine/plan.ts";
 import type { Step } from "../../engine/plan.ts";
-import { proposedSteps, rehearse } from "../../engine/proposal.ts";
-import { explainWith, recordReplacements } from "../../engine/record.ts";
+import { proposedSteps } from "../../engine/proposal.ts";
+import { recordReplacements } from "../../engine/record.ts";
+import { toPoolTarget } from "../pool/target.ts";
 import { listAppointments, listCreations, listPreparations, listTakeover } from "./steps.ts";
 import type { Replacing } from "./steps.ts";
 import { describeReplacement } from "./words.ts";
-import { say, showPlan } from "../pool/target.ts";
 import type { Batch } from "../../engine/timelock.ts";
 
 const EXEMPTION_GAS = 60_000;
+
+const INCOMPLETE =
+  "The replacement is not complete: run this again after each step. The file's other changes wait until then.";
 
 async function requireReadableState(
   { plan, chain }: OpenDeployment,
@@ -72,24 +74,13 @@ async function listExemptions({ breakwater }: OpenDeployment, replacing: Replaci
     : [{ title: "Exempt the successors from the gate", calls, gas: EXEMPTION_GAS * calls.length }];
 }
 
-/** An admin with a key sends its calls one by one, so none is sent unless all go through. */
-async function rehearseTakeover(
-  { chain, plan, input }: OpenDeployment,
-  steps: readonly Step[],
-): Promise<void> {
-  const tried = await rehearse(steps, input.protocol.admin, chain, explainWith(plan));
-
-  if (tried.includes("FAILS"))
-    throw new DeployError(
-      `The takeover would fail. ${tried} Remove "replaces", and mend what check reports first.`,
-    );
-}
-
-async function planReplacements(
+export async function readReplacementTarget(
   deployment: OpenDeployment,
   replacing: Replacing,
   signer: string | undefined,
-) {
+): Promise<Target> {
+  await requireReadableState(deployment, replacing);
+
   const creations = await openSteps(listCreations(replacing.plan, replacing.replacements));
   const preparations = await openSteps(await listPreparations(deployment, replacing));
   const { batches, ofAdmin } = await listDecisions(deployment, replacing);
@@ -104,56 +95,37 @@ async function planReplacements(
     ...(ofAdmin.length > 0 && { breakwater: replacing.breakwater }),
   };
   const setup = [...creations, ...preparations];
-  if (setup.length === 0) {
-    await rehearseChanges(planned, decided);
-    if (ofAdmin.length > 0) await rehearseTakeover(planned, ofAdmin);
-  }
+  const isSetUp = setup.length === 0;
 
   // Nothing else shares a proposal with the takeover, so that no limit on gas cuts it in two.
   const decisions = decided.steps.length > 0 ? decided.steps : ofAdmin;
-  return { planned, setup, live: { ...decided, steps: [...setup, ...decisions] } satisfies LivePlan };
-}
 
-/** Goes as far as the key and the timelock's delay allow. Resolves with the deployment once no replacement is open. */
-export async function replace(
-  first: OpenDeployment,
-  reopen: () => Promise<OpenDeployment>,
-  key?: SigningKey,
-  signer?: string,
-): Promise<OpenDeployment | null> {
-  let sent = 0;
-  const onSent = ({ title }: Step): void => {
-    say(`done  ${String(++sent).padStart(3)} ${title}`);
+  // An admin with a key sends its calls one by one, so none is sent unless all go through.
+  const takeover = {
+    title: "The takeover",
+    executor: deployment.input.protocol.admin,
+    calls: ofAdmin,
+    remedy: 'Remove "replaces", and mend what check reports first.',
   };
+  const simulations = [...listSimulations(planned, decided), ...(ofAdmin.length > 0 ? [takeover] : [])];
+  const pool = toPoolTarget(planned, decided);
 
-  for (let deployment = first; ; deployment = await reopen()) {
-    const { replacing, folder, chain } = deployment;
-    if (replacing === null) return deployment;
-
-    if (deployment === first) await requireReadableState(deployment, replacing);
-    const { planned, setup, live } = await planReplacements(deployment, replacing, signer);
-    if (deployment === first) {
+  return {
+    ...pool,
+    kind: "replacement",
+    // The decisions can be simulated only once the successors exist.
+    steps: isSetUp ? decisions : setup,
+    laterSteps: isSetUp ? [] : decisions,
+    simulations: isSetUp ? simulations : [],
+    waiting: [...decided.waiting, INCOMPLETE],
+    introduce() {
       for (const one of replacing.replacements)
-        say(`${describeReplacement(replacing.plan, one).description}\n`);
-      await showPlan(planned, live.steps);
-    }
-
-    const sender = key && createSender(key, chain, explainWith(replacing.plan));
-    const shouldRecord = sender !== undefined || setup.length === 0;
-    const isNewlyRecorded = shouldRecord && recordReplacements(folder, replacing);
-
-    // The decisions can be rehearsed only once the successors exist.
-    const before = sent;
-    const left = sender ? await carryOut(setup.length > 0 ? setup : live.steps, sender, onSent) : live.steps;
-    if (sent > before || isNewlyRecorded) continue;
-
-    if (typeof left[0]?.by === "string") await askParties(planned, left, signer ?? "", live);
-    if (sender === undefined && left.length > 0)
-      say("Nothing was sent. Add --send and --key to carry out what that key may.");
-    for (const sentence of live.waiting) say(sentence);
-    say(
-      "The replacement is not complete: run this again after each step. The file's other changes wait until then.",
-    );
-    return null;
-  }
+        print(`${describeReplacement(replacing.plan, one).description}\n`);
+    },
+    // This record only adds the successors that are proposed.
+    hasNewSuccessors: false,
+    isRecordDue: isSetUp,
+    record: () => recordReplacements(deployment.folder, replacing),
+    listProposals: async (left) => (left.length === 0 ? [] : ((await pool.listProposals?.(left)) ?? [])),
+  };
 }

@@ -104,6 +104,22 @@ describe("createSender", () => {
     expect(chain.sent.map(({ gasLimit }) => gasLimit)).to.deep.equal([1n << 24n, 30_000_000n]);
   });
 
+  it("waits while the endpoint takes no second transaction of a delegated account, and then gives advice", async () => {
+    const chain = new CrowdedChain(0n);
+    const sendAfter = (refusals: number): Promise<void> => {
+      const rpc = behind(chain, (method) => {
+        if (method === "eth_sendRawTransaction" && refusals-- > 0)
+          throw new ChainError("RPC_REFUSED", "in-flight transaction limit reached for delegated accounts");
+      });
+      return senderOn(rpc).send(STEP);
+    };
+
+    await sendAfter(5);
+
+    expect(chain.sent.map(({ nonce }) => nonce)).to.deep.equal([7]);
+    expect(await sendAfter(Infinity).catch(String)).to.contain("run this again once that is mined");
+  });
+
   it("says that the account cannot pay", async () => {
     const { rpc } = new CrowdedChain(0n);
     const send: Rpc["send"] = (method, ...rest) =>

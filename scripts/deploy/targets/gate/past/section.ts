@@ -3,8 +3,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { readJsonFile } from "../../../../../committee/lib/json-file.ts";
-import type { Cancelling } from "../../pool/core.ts";
-import type { Step } from "../../../engine/plan.ts";
 import { writeJson } from "../../../engine/record.ts";
 import { readPast } from "./read.ts";
 import type { PastInput } from "./read.ts";
@@ -43,17 +41,4 @@ export async function findPastSection(
   );
 
   return text;
-}
-
-/** The canceller with the DAO's past in its explanation, if these steps switch the gate on. */
-export async function addPast(
-  canceller: Cancelling,
-  steps: readonly Step[],
-  folder: string,
-): Promise<Cancelling> {
-  const isProposed = ({ to, data }: Step): boolean =>
-    steps.some((step) => step.to === to && step.data === data);
-  if (!canceller.activation.some(isProposed)) return canceller;
-
-  return { ...canceller, explanation: `${canceller.explanation}\n\n${await canceller.describePast(folder)}` };
 }

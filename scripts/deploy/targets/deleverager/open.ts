@@ -1,0 +1,147 @@
+import { basename } from "node:path";
+import { ZeroAddress, dataSlice, getAddress } from "ethers";
+import { z } from "zod";
+import { readJsonFile } from "../../../../committee/lib/json-file.ts";
+import { address, integer } from "../../../../committee/lib/schema.ts";
+import type { Committee } from "../../../../types/ethers-contracts/index.ts";
+import { aaveMarketAt } from "../../../protocols/aave/deploy.ts";
+import { requireAaveVersion } from "../../../protocols/aave/version.ts";
+import { eventsOf, hashOf, roleDifferences } from "../../checks/roles.ts";
+import { answered, checkAllCode, describeOpenReplacement } from "../../checks/deployment.ts";
+import type { Finding } from "../../checks/deployment.ts";
+import { namesAnyOf, openRecord } from "../../engine/record.ts";
+import { ParametersError, parseWith } from "../../parameters.ts";
+import { Plan, addressOf } from "../../engine/plan.ts";
+import { readStandingContracts } from "../replacement/standing.ts";
+import type { Replacement } from "../replacement/standing.ts";
+import { identifyReplaced, listSuccessors } from "../replacement/successors.ts";
+import { replacesSchema } from "../../schemas/replaces.ts";
+
+const account = address
+  .transform(getAddress)
+  .refine((given) => given !== ZeroAddress, "must not be the zero address");
+
+/** Parameters of a deleverager without a committee. */
+const schema = z.strictObject({
+  notes: z.record(z.string(), z.string()).optional(),
+  chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
+  addressesProvider: account,
+  replaces: replacesSchema,
+  deleverager: z.strictObject({
+    /** Holds every role: may disable an asset, and enable it again. */
+    admin: account,
+    /** May disable besides the admin. */
+    brake: account.optional(),
+  }),
+});
+
+/** Whether a file of parameters asks for a deleverager, and for nothing of a committee. */
+export function isDeleveragerAlone(file: string): boolean {
+  const { json } = readJsonFile(file);
+  return (
+    typeof json === "object" &&
+    json !== null &&
+    "deleverager" in json &&
+    !("committee" in json || "reserves" in json)
+  );
+}
+
+export type AloneDeployment = Awaited<ReturnType<typeof openAlone>>;
+
+/** Reads the parameters and plans the deleverager on the endpoint's chain. Its address does not depend on who deploys. */
+export async function openAlone(file: string, url: string) {
+  const source = readJsonFile(file);
+  const {
+    chainId,
+    addressesProvider,
+    deleverager,
+    replaces = [],
+  } = parseWith(schema, () => [], file, source.json, source);
+  const name = basename(file, ".json");
+  const { chain, folder, record } = await openRecord(file, { name, chainId }, url);
+  if (record?.contracts["Committee"] !== undefined)
+    throw new ParametersError(`${folder}/ records a deployment with a committee: give ${file} another name.`);
+
+  // Borrowers have approved the contract that stands, so it stays unless "replaces" names it.
+  const standing = await readStandingContracts(new Plan(chain.provider, name), record);
+  const recorded = standing.known["Deleverager"];
+  const isLive = recorded !== undefined;
+  const plan = new Plan(
+    chain.provider,
+    `${name} ${addressesProvider}`,
+    isLive ? { Deleverager: { ...recorded, isPinned: true } } : {},
+  );
+
+  const { pool } = await aaveMarketAt(plan, addressesProvider, { tokens: {}, feeds: {} });
+  await requireAaveVersion(plan, addressesProvider, ["deleverager"]);
+  const { admin, brake } = deleverager;
+  const args = [addressesProvider, ZeroAddress, admin, brake ?? ZeroAddress];
+  const contract = plan.create("Deleverager", args);
+
+  const isNamed = identifyReplaced(replaces, standing, false).ids.length > 0;
+  const replacing = isNamed
+    ? planSuccessor(plan, { installer: admin, replaced: { Deleverager: addressOf(contract) } }, args)
+    : null;
+  return {
+    name,
+    folder,
+    chain,
+    plan,
+    contract,
+    record,
+    isLive,
+    replacing,
+    hasNewSuccessors: namesAnyOf(record, standing.former),
+    admin,
+    brake,
+    pool: addressOf(pool),
+  };
+}
+
+function planSuccessor({ provider }: Plan, replacement: Replacement, args: readonly unknown[]) {
+  const plan = new Plan(provider, "successor", listSuccessors([replacement]));
+  plan.create("Deleverager", args);
+  plan.create("Successions");
+
+  return { plan, replacement };
+}
+
+/** Compares the deleverager's code, its roles and its assets with what was reviewed, one finding each. */
+export async function* checkAlone(deployment: AloneDeployment): AsyncGenerator<Finding> {
+  const { chain, plan, contract, record, admin, brake } = deployment;
+  const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 };
+
+  const compareRoles = async (): Promise<readonly string[]> => {
+    const holders = {
+      DEFAULT_ADMIN_ROLE: [admin],
+      CONFIGURATOR_ROLE: [admin],
+      DISABLER_ROLE: brake === undefined ? [admin] : [admin, brake],
+    };
+    const names = new Map(Object.keys(holders).map((role) => [hashOf(role), role]));
+    const found = await roleDifferences(
+      source,
+      plan.connect<Committee>(addressOf(contract), contract.interface),
+      holders,
+    );
+    return found.map(
+      ({ role, holder, holds }) =>
+        `${holder} ${holds ? "holds" : "does not hold"} ${names.get(role) ?? role}`,
+    );
+  };
+  const listDisabled = async (): Promise<readonly string[]> => {
+    // Tells a contract that is missing from one without events.
+    await contract.borrowerCount();
+    const logs = await eventsOf(source, addressOf(contract), "AssetDisabled(address)");
+    const assets = new Set(logs.map(({ topics }) => getAddress(dataSlice(topics[1] ?? "", 12))));
+    const found = await Promise.all(
+      [...assets].map(async (asset) => ((await contract.isDisabled(asset)) ? [`${asset} is disabled`] : [])),
+    );
+    return found.flat();
+  };
+
+  yield* checkAllCode(chain.rpc, plan);
+  yield { what: "roles of Deleverager", differences: await answered(compareRoles) };
+  yield { what: "assets of the deleverager", differences: await answered(listDisabled) };
+  if (deployment.replacing !== null)
+    yield { what: "replacements", differences: [describeOpenReplacement(deployment.replacing.replacement)] };
+}

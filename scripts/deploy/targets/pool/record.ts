@@ -1,0 +1,93 @@
+import type { Provider } from "ethers";
+import type { OwnBreakwater } from "./plan.ts";
+import type { LendingMarket } from "./core.ts";
+import { findOwnMulticall } from "../../test-chain/setup.ts";
+import type { OpenDeployment } from "./open.ts";
+import { findFromBlock, toCancellerKeys, writeRecord } from "../../engine/record.ts";
+
+/** What a record is written from. */
+interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" | "fromBlock" | "isLive"> {
+  readonly breakwater: OwnBreakwater;
+  readonly chain: { readonly chainId: number; readonly provider: Provider };
+  readonly input: {
+    readonly protocol: LendingMarket;
+    readonly parameters: {
+      readonly reserves: Readonly<Record<string, RecordedReserve>>;
+      readonly history?: readonly string[] | undefined;
+    };
+  };
+}
+
+type RecordedReserve = Partial<OpenDeployment["input"]["parameters"]["reserves"][string]>;
+
+/** What a node has to know of each pool, in the form of `pools` in node.json. Without a stated depth nobody buys. */
+function poolsOf(
+  { protocol: { tokens, feeds, reader, target, pools: all = [target] }, parameters }: Recorded["input"],
+  { pools }: OwnBreakwater,
+) {
+  const assets = Object.entries(parameters.reserves).map(([symbol, { depthUsd = 0, pricedBy }]) => [
+    tokens[symbol],
+    { feed: feeds[symbol], depthUsd, pricedBy },
+  ]);
+  const scored = Map.groupBy(pools, ({ pool }) => pool);
+  return {
+    pools: [...new Set([...scored.keys(), ...all])].map((pool) => ({
+      pool,
+      protocol: reader,
+      assets: Object.fromEntries(assets) as object,
+      markets: Object.fromEntries((scored.get(pool) ?? []).map(({ asset, marketId }) => [asset, marketId])),
+    })),
+  };
+}
+
+/** What a node has to know of the governor, in the form of `proposals` in node.json. */
+function proposalsOf(
+  { protocol }: Recorded["input"],
+  { governance, canceller }: OwnBreakwater,
+  fromBlock: number,
+) {
+  const gated = governance ?? canceller;
+  if (gated === null) return {};
+  const { oracle, governor, name } = gated;
+  const ofCanceller = canceller && toCancellerKeys(canceller);
+  const tokens = Object.entries(protocol.feeds)
+    .map(([symbol, feed]) => ({ address: protocol.tokens[symbol], feed }))
+    .filter(({ address }) => address !== undefined);
+  return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens, ...ofCanceller }] } };
+}
+
+export const record = async ({
+  plan,
+  breakwater,
+  folder,
+  deployer,
+  chain,
+  fromBlock,
+  isLive,
+  input,
+}: Recorded) => {
+  const seconds = Object.entries(input.parameters.reserves).flatMap(([symbol, { secondPrices }]) =>
+    secondPrices === undefined ? [] : [[input.protocol.tokens[symbol], secondPrices]],
+  );
+  const since = fromBlock ?? (await findFromBlock(folder, chain));
+  const multicall = await findOwnMulticall(chain.provider);
+  writeRecord(
+    folder,
+    plan,
+    breakwater,
+    {
+      chainId: chain.chainId,
+      deployer,
+      fromBlock: since,
+      ...(multicall !== undefined && { multicall }),
+      feeds: input.protocol.feeds,
+      historyMarkets: breakwater.markets
+        .filter(({ symbol }) => input.parameters.history?.includes(symbol))
+        .map(({ marketId }) => marketId),
+      ...poolsOf(input, breakwater),
+      ...proposalsOf(input, breakwater, since),
+      ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
+    },
+    isLive,
+  );
+};
