@@ -196,10 +196,10 @@ export function describeDeployment(kind: Kind, killAfter = 1): void {
       expect(summarize(undisturbed), readOutput().slice(-2_000)).to.deep.equal(readRecorded()[kind]);
     });
 
-    it("C1 ends with the same chain and record if it is killed again and again", () =>
+    it("ends with the same chain and record if it is killed again and again", () =>
       expectSameEnd({ killAfter }));
 
-    it("C1 ends with the same chain and record if its last block is undone", () =>
+    it("ends with the same chain and record if its last block is undone", () =>
       expectSameEnd({ undoesBlocks: true }));
   });
 }
