@@ -1,18 +1,18 @@
 // A risk gate without a lending pool. The DAO's timelock is the admin of every contract from its creation on.
 import { ZeroAddress, ZeroHash, id as hashOfText } from "ethers";
 import { RULES_HASH } from "../../../../committee/proposals/rules-hash.ts";
-import { openRecord } from "../../engine/record.ts";
-import { openCanceller } from "./canceller/open.ts";
-import type { Chain } from "../../engine/chain.ts";
 import { differencesOf } from "../../checks/differences.ts";
-import { readExistingDao } from "./dao/check-governor.ts";
-import type { ExistingDao } from "./dao/check-governor.ts";
-import type { GateParameters, Rounds } from "../../schemas/gate.ts";
-import { findDefaultRounds } from "./rounds.ts";
-import { ParametersError } from "../../parameters.ts";
+import type { Chain } from "../../engine/chain.ts";
 import { Plan, callOf, stepOf } from "../../engine/plan.ts";
 import type { KnownContract } from "../../engine/plan.ts";
+import { openRecord } from "../../engine/record.ts";
 import type { DeploymentRecord } from "../../engine/record.ts";
+import { ParametersError } from "../../parameters.ts";
+import type { GateParameters, Rounds } from "../../schemas/gate.ts";
+import { openCanceller } from "./canceller/open.ts";
+import { readExistingDao } from "./dao/check-governor.ts";
+import type { ExistingDao } from "./dao/check-governor.ts";
+import { findDefaultRounds } from "./score-window.ts";
 
 /** The rules as the registry holds them in the place of a model: their hash, that of their input, and their description. */
 export const RULES = [RULES_HASH, hashOfText("Breakwater proposal snapshot"), "docs/governance.md"] as const;

@@ -1,9 +1,15 @@
 // What weakens a gate on the DAO's own governor, although `deploy` and `check` accept it.
+import { BreakwaterError } from "../../../../../committee/lib/errors.ts";
 import { warnOfOutdatedGate } from "../../../../../committee/lib/gate-words.ts";
-import type { CheckedSection } from "./plan.ts";
+import { foreseeExecution } from "../../../../../committee/proposals/chain/execution.ts";
+import { describeDoubt } from "../../../../../committee/proposals/effects/execution.ts";
+import type { ProposalAction } from "../../../../../committee/proposals/snapshot.ts";
+import type { Chain } from "../../../engine/chain.ts";
+import type { ExistingDao } from "../dao/check-governor.ts";
 import { findOtherHolders } from "../dao/history.ts";
-import { findRehearsalNotice } from "../dao/rehearsal.ts";
+import { readDaoAt } from "../dao/reader.ts";
 import { listSeatStrangers } from "./guardian-seat.ts";
+import type { CheckedSection } from "./plan.ts";
 
 const DAY = 86_400n;
 
@@ -87,4 +93,33 @@ async function listUngated({ dao, standing }: CheckedSection): Promise<readonly 
       ? `Proposals of the faster types are not gated for the next ${ungated} blocks, since their voting delay is shorter.`
       : `Proposals of the next ${ungated} ${dao.unit} are not gated, since the voting delay was once longer.`,
   ];
+}
+
+// Nodes rate a proposal Strict unless they can follow its governor, and a DAO should learn that before it installs a gate.
+
+const HARMLESS: ProposalAction = {
+  target: "0x000000000000000000000000000000000000dead",
+  value: 0n,
+  signature: null,
+  calldata: "0x",
+  encoding: "selector",
+  delegatecall: false,
+};
+
+const UNTRIED =
+  "It could not be tried whether nodes can follow this governor to a proposal's execution. If they cannot, they rate every " +
+  "proposal Strict. Try `review` on one of its proposals, with an endpoint that takes state overrides.";
+
+/** A sentence if nodes would rate every proposal of the governor Strict, or if that could not be tried. Null if all is well. */
+async function findRehearsalNotice(chain: Chain, dao: ExistingDao): Promise<string | null> {
+  try {
+    const execution = await foreseeExecution([HARMLESS], "A harmless draft", await readDaoAt(chain, dao));
+    if (execution.verdict === "untried") return UNTRIED;
+
+    const doubt = describeDoubt(execution);
+    return doubt && `Nodes would rate every proposal of this governor Strict: even a harmless one ${doubt}.`;
+  } catch (error) {
+    if (error instanceof BreakwaterError) return UNTRIED;
+    throw error;
+  }
 }

@@ -1,6 +1,8 @@
 // Reads the proposals that a DAO executed last. Anybody can make a proposal, so no other takes a row or is scored.
+import { readStretchesBack } from "../../../../../committee/chain/logs.ts";
 import type { Dao } from "../../../../../committee/proposals/chain/dao.ts";
 import { readCount } from "../../../../../committee/proposals/chain/dialects.ts";
+import { readEvent } from "../../../../../committee/proposals/chain/governor-events.ts";
 import type { GovernorEvent } from "../../../../../committee/proposals/chain/governor-events.ts";
 import { historyOf } from "../../../../../committee/proposals/chain/governor-log.ts";
 import { titleOf } from "../../../../../committee/proposals/chain/snapshot.ts";
@@ -11,9 +13,7 @@ import type { QuorumBase } from "../quorums.ts";
 import { replayProposal } from "./replay.ts";
 import type { ExecutedProposal, ReplayInput } from "./replay.ts";
 import { REQUEST_LIMITS, limitRequests } from "./request-limit.ts";
-import type { RequestLimits } from "./request-limit.ts";
-import { searchEvents } from "./search.ts";
-import type { SearchGap } from "./search.ts";
+import type { LimitedReader, RequestLimits } from "./request-limit.ts";
 import { isShortAs } from "./verdict.ts";
 import type { PastProposal } from "./verdict.ts";
 
@@ -129,3 +129,49 @@ async function readWithin(input: PastInput, limits: RequestLimits): Promise<DaoP
 /** Null if not even today's state could be read. */
 export const readPast = (input: PastInput, limits = REQUEST_LIMITS): Promise<DaoPast | null> =>
   readWithin(input, limits).catch(nullIfUnread);
+
+// Reads a governor's events from the newest block backwards, so that a search that is cut short has the recent ones.
+
+export interface SearchGap {
+  /** No event before this block was read. */
+  readonly before: bigint;
+  readonly cause: "limit" | "endpoint";
+}
+
+export interface Search {
+  /** In the order of the chain. */
+  readonly events: readonly GovernorEvent[];
+  readonly gap: SearchGap | null;
+}
+
+/** It does not stop at the proposals that are shown, because the scoring rules compare those with all earlier ones. */
+export async function searchEvents(
+  rpc: LimitedReader,
+  governor: string,
+  first: bigint,
+  last: bigint,
+): Promise<Search> {
+  const stretches: (readonly GovernorEvent[])[] = [];
+  let before = last + 1n;
+
+  async function walk(): Promise<void> {
+    for await (const { logs, from } of readStretchesBack(
+      rpc,
+      { address: governor, topics: [] },
+      first,
+      last,
+      SIGNAL,
+    )) {
+      const events = logs.map(readEvent);
+      stretches.unshift(events);
+      before = from;
+
+      if (events.some(({ isFirst }) => isFirst)) return;
+    }
+  }
+
+  const isCutShort = (await walk().catch(nullIfUnread)) === null;
+  const cause = rpc.hasRefused() ? "limit" : "endpoint";
+
+  return { events: stretches.flat(), gap: isCutShort ? { before, cause } : null };
+}
