@@ -27,6 +27,17 @@ const CALL_BY_STRING = {
   message: "Call through abi.at(address) of committee/lib/calls.ts, where the compiler checks the call.",
 };
 
+/** Rewording a message must not change what a deployment does. */
+const SENTENCE = "/^(title|reason|what|tried|sentence)$/";
+const DECISION_BY_SENTENCE = {
+  selector: [
+    `MemberExpression[property.name=/^(includes|startsWith|endsWith|match)$/]:matches([object.name=${SENTENCE}], [object.property.name=${SENTENCE}])`,
+    `CallExpression[callee.property.name="test"] > :matches([name=${SENTENCE}], [property.name=${SENTENCE}])`,
+    'BinaryExpression[operator=/==/][right.raw!="null"]:matches([left.name="title"], [left.property.name="title"])',
+  ].join(),
+  message: "Decide by a step's kind or by a typed result, never by a sentence.",
+};
+
 export default tseslint.config(
   {
     ignores: [
@@ -66,6 +77,11 @@ export default tseslint.config(
       "scripts/demo/**",
     ],
     rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING] },
+  },
+  {
+    files: ["scripts/{deploy,protocols}/**/*.ts"],
+    ignores: ["scripts/deploy/engine/plan.ts"],
+    rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING, DECISION_BY_SENTENCE] },
   },
   {
     files: ["{committee,scripts}/**/*.ts"],

@@ -55,21 +55,14 @@ const checkCommittee = async ({
   const weights = members.map(({ weightBps }) => weightBps);
   const { faults, minModels, minOperators } = parameters.committee;
   const reviewed = { faults, minModels, minOperators, members: seats, suspended: 0 };
-  const [liveSeats, liveFaults, liveModels, liveOperators, suspended] = await committee.configuration();
-  const found = {
-    members: liveSeats,
-    faults: liveFaults,
-    minModels: liveModels,
-    minOperators: liveOperators,
-    suspended,
-  };
   return [
-    ...differencesOf(reviewed, found, ""),
+    ...differencesOf(reviewed, await committee.configuration(), ""),
     ...differencesOf(weights, await committee.baseWeights(), "weightBps"),
   ];
 };
 
-const ACTIVE = 3;
+/** IModelRegistry.Stage. */
+export const STAGE = { unknown: 0n, shadow: 2n, active: 3n, retired: 4n } as const;
 
 const checkModels = async ({
   breakwater: { registry },
@@ -78,7 +71,7 @@ const checkModels = async ({
 }: CheckInput): Promise<readonly string[]> => {
   const found = await Promise.all(
     models.map(async ({ modelHash, schemaHash }) =>
-      differencesOf({ stage: ACTIVE, schemaHash }, await registry.modelAt(modelHash), modelHash),
+      differencesOf({ stage: STAGE.active, schemaHash }, await registry.modelAt(modelHash), modelHash),
     ),
   );
   const shadowTime = await registry.shadowTime();

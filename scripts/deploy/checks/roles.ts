@@ -71,21 +71,28 @@ export const eventsOf = async ({ rpc, fromBlock }: EventSource, address: string,
 
 export const hashOf = (role: string): string => (role === "DEFAULT_ADMIN_ROLE" ? ZeroHash : hashOfText(role));
 
+const ROLES = [
+  "DEFAULT_ADMIN",
+  "CONFIGURATOR",
+  "REVOKER",
+  "DISABLER",
+  "CANCELLER",
+  "PROPOSER",
+  "EXECUTOR",
+  "SLASHER",
+  "WEIGHER",
+  "SUCCESSOR",
+].map((name) => `${name}_ROLE`);
+
 export const checkRoles = async (
-  input: CheckInput,
+  input: EventSource,
   contract: Committee,
   reviewed: Holders,
-): Promise<readonly string[]> => {
-  const names = new Map(
-    Object.values(reviewedRoles(input))
-      .flatMap((holders) => Object.keys(holders))
-      .concat("SUCCESSOR_ROLE")
-      .map((name) => [hashOf(name), name]),
-  );
-  return (await roleDifferences(input, contract, reviewed)).map(
-    ({ role, holder, holds }) => `${holder} ${holds ? "holds" : "does not hold"} ${names.get(role) ?? role}`,
-  );
-};
+): Promise<readonly string[]> =>
+  (await roleDifferences(input, contract, reviewed)).map(({ role, holder, holds }) => {
+    const name = ROLES.find((one) => hashOf(one) === role) ?? role;
+    return `${holder} ${holds ? "holds" : "does not hold"} ${name}`;
+  });
 
 /** Every account that was ever granted a role, and holds it still, beside who should. */
 export const roleDifferences = async (input: EventSource, contract: Committee, reviewed: Holders) => {

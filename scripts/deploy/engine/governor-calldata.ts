@@ -10,10 +10,14 @@ import type {
   ProposalDraft,
   SubmittedProposal,
 } from "../../../committee/proposals/chain/governors/governor.ts";
-import { USUAL_KIND, readKind } from "../../../committee/proposals/chain/governors/table.ts";
+import {
+  USUAL_KIND,
+  readKind,
+  recogniseGovernor,
+} from "../../../committee/proposals/chain/governors/table.ts";
 import type { Chain } from "./chain.ts";
 import { eventsOf } from "../checks/roles.ts";
-import { answerOf, askWith } from "../checks/listings.ts";
+import { addressFrom, answerOf, askWith } from "../checks/listings.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import { argumentsOf } from "./timelock.ts";
 
@@ -232,3 +236,12 @@ async function submitAs(
 
 export const numberTitle = (text: string, attempt: number): string =>
   attempt === 1 ? text : text.replace(/$/m, ` (${attempt})`);
+
+export const ADMINISTERED = new Abi(["function admin() view returns (address)"]);
+
+/** The governor of a Compound timelock, which names it as its admin; undefined for any other executor. */
+export async function findGovernorOf(reader: Plan, executor: string): Promise<string | undefined> {
+  const admin = await addressFrom(reader, ADMINISTERED.at(executor).admin());
+
+  return admin !== null && (await recogniseGovernor(admin, askWith(reader))) !== null ? admin : undefined;
+}

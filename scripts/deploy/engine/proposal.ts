@@ -1,15 +1,14 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Interface, isError } from "ethers";
+import { Interface } from "ethers";
 import type { ParamType } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
-import type { TimelockController } from "../../../types/ethers-contracts/index.ts";
 import { GAS, NoSimulation, openRun } from "../../../committee/proposals/simulation/run.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { orNull } from "../checks/listings.ts";
 import type { Chain } from "./chain.ts";
-import { findGovernorOf } from "../targets/gate/dao/executor.ts";
-import { readForms } from "./governor-calldata.ts";
+import { findGovernorOf, readForms } from "./governor-calldata.ts";
 import type { Forms } from "./governor-calldata.ts";
 import { addressOf, callOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
@@ -79,16 +78,6 @@ const PAYLOADS_CONTROLLER = new Abi([
   "function createPayload((address target, bool withDelegateCall, uint8 accessLevel, uint256 value, string signature, bytes callData)[] actions) returns (uint40)",
 ]);
 export const DESCRIPTION = "Let Breakwater act on this market within its reviewed policies.";
-
-/** The delay of an executor that is OpenZeppelin's timelock; null for any other. */
-const delayOf = async (timelock: TimelockController): Promise<bigint | null> => {
-  try {
-    return await timelock.getMinDelay();
-  } catch (error) {
-    if (isError(error, "BAD_DATA") || isError(error, "CALL_EXCEPTION")) return null;
-    throw error;
-  }
-};
 
 /** `failed` has the call's index and what it reverted with. `partly passed` leaves out the calls of the governor itself. */
 type SimulationResult =
@@ -176,7 +165,7 @@ interface ProposalInput {
 export const writeProposal = async (folder: string, input: ProposalInput): Promise<string> => {
   const { steps, executor, chain, plan, others, now, description = DESCRIPTION } = input;
   const timelock = plan.at("TimelockController", executor);
-  const delay = await delayOf(timelock);
+  const delay = await orNull(timelock.getMinDelay());
   const { data: scheduleBatch } = callOf(timelock, "scheduleBatch", [...argumentsOf(steps), delay ?? 0n]);
   const { data: executeBatch } = callOf(timelock, "executeBatch", argumentsOf(steps));
   const governor = input.governor ?? (await findGovernorOf(plan, executor));

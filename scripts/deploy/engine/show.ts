@@ -2,9 +2,8 @@
 import { formatEther } from "ethers";
 import { print } from "../../command-line/terminal.ts";
 import type { Finding } from "../checks/deployment.ts";
-import { findGovernorOf } from "../targets/gate/dao/executor.ts";
 import type { Chain } from "./chain.ts";
-import { findSubmission, limitSteps, numberTitle } from "./governor-calldata.ts";
+import { findGovernorOf, findSubmission, limitSteps, numberTitle } from "./governor-calldata.ts";
 import type { Step } from "./plan.ts";
 import { describeStep, proposedSteps, writeProposal } from "./proposal.ts";
 import type { Proposal, ShownPlan, Target } from "./target.ts";

@@ -16,7 +16,7 @@ const MOST_MEMBERS = 31;
 /** `QuorumReports.MAX_AGE_LIMIT`. */
 const LONGEST_AGE = 604_800;
 
-const account = address
+export const account = address
   .transform(getAddress)
   .refine((given) => given !== ZeroAddress, "must not be the zero address");
 

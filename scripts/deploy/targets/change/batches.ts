@@ -9,7 +9,7 @@ import { bondSpec } from "../pool/bonds.ts";
 import { DeployError } from "../../engine/chain.ts";
 import { eventsOf, reviewedRoles, roleDifferences } from "../../checks/roles.ts";
 import type { CheckInput } from "../../checks/roles.ts";
-import { answered, checkPolicy, isEnabled } from "../../checks/deployment.ts";
+import { STAGE, answered, checkPolicy, isEnabled } from "../../checks/deployment.ts";
 import type { ModelInput } from "../pool/core.ts";
 import { differencesOf } from "../../checks/differences.ts";
 import { UPDATE_TYPE } from "../pool/configuration.ts";
@@ -53,9 +53,6 @@ export async function readChanges(input: CheckInput): Promise<Changes> {
     later,
   };
 }
-
-/** IModelRegistry.Stage. */
-const STAGE = { unknown: 0n, shadow: 2n, active: 3n, retired: 4n } as const;
 
 /** It is not sent from here, because that would void a proposal that is under way. */
 const adviseRegistering = ({ to, data }: Call): string =>

@@ -138,5 +138,5 @@ export function describeModelProposal(
   const rest = others.size === 0 ? [] : [`## What else this proposal does\n\n${[...others].join("\n")}`];
   const [title = ""] =
     steps.find(({ description }) => description !== undefined)?.description?.split("\n") ?? [];
-  return [title.endsWith(AND_MORE) ? title : `${title}${AND_MORE}`, ...sections, ...rest].join("\n\n");
+  return [`${title.replace(AND_MORE, "")}${AND_MORE}`, ...sections, ...rest].join("\n\n");
 }

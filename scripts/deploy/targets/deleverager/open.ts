@@ -2,24 +2,20 @@ import { basename } from "node:path";
 import { ZeroAddress, dataSlice, getAddress } from "ethers";
 import { z } from "zod";
 import { readJsonFile } from "../../../../committee/lib/json-file.ts";
-import { address, integer } from "../../../../committee/lib/schema.ts";
-import type { Committee } from "../../../../types/ethers-contracts/index.ts";
+import { integer } from "../../../../committee/lib/schema.ts";
 import { aaveMarketAt } from "../../../protocols/aave/deploy.ts";
 import { requireAaveVersion } from "../../../protocols/aave/version.ts";
-import { eventsOf, hashOf, roleDifferences } from "../../checks/roles.ts";
+import { checkRoles, eventsOf } from "../../checks/roles.ts";
 import { answered, checkAllCode, describeOpenReplacement } from "../../checks/deployment.ts";
 import type { Finding } from "../../checks/deployment.ts";
 import { namesAnyOf, openRecord } from "../../engine/record.ts";
 import { ParametersError, parseWith } from "../../parameters.ts";
 import { Plan, addressOf } from "../../engine/plan.ts";
+import { account } from "../../schemas/gate.ts";
 import { readStandingContracts } from "../replacement/standing.ts";
 import type { Replacement } from "../replacement/standing.ts";
 import { identifyReplaced, listSuccessors } from "../replacement/successors.ts";
 import { replacesSchema } from "../../schemas/replaces.ts";
-
-const account = address
-  .transform(getAddress)
-  .refine((given) => given !== ZeroAddress, "must not be the zero address");
 
 /** Parameters of a deleverager without a committee. */
 const schema = z.strictObject({
@@ -111,22 +107,13 @@ export async function* checkAlone(deployment: AloneDeployment): AsyncGenerator<F
   const { chain, plan, contract, record, admin, brake } = deployment;
   const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 };
 
-  const compareRoles = async (): Promise<readonly string[]> => {
+  const compareRoles = (): Promise<readonly string[]> => {
     const holders = {
       DEFAULT_ADMIN_ROLE: [admin],
       CONFIGURATOR_ROLE: [admin],
       DISABLER_ROLE: brake === undefined ? [admin] : [admin, brake],
     };
-    const names = new Map(Object.keys(holders).map((role) => [hashOf(role), role]));
-    const found = await roleDifferences(
-      source,
-      plan.connect<Committee>(addressOf(contract), contract.interface),
-      holders,
-    );
-    return found.map(
-      ({ role, holder, holds }) =>
-        `${holder} ${holds ? "holds" : "does not hold"} ${names.get(role) ?? role}`,
-    );
+    return checkRoles(source, plan.at("Committee", addressOf(contract)), holders);
   };
   const listDisabled = async (): Promise<readonly string[]> => {
     // Tells a contract that is missing from one without events.

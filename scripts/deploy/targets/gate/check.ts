@@ -1,32 +1,21 @@
 // How a gate without a lending pool differs from its parameters, and which calls of the DAO mend that.
-import type { Committee } from "../../../../types/ethers-contracts/index.ts";
 import { RULES_HASH } from "../../../../committee/proposals/rules-hash.ts";
-import { hashOf, roleDifferences } from "../../checks/roles.ts";
-import { GATE_PART, answered, checkAllCode } from "../../checks/deployment.ts";
+import { checkRoles, hashOf, roleDifferences } from "../../checks/roles.ts";
+import { GATE_PART, STAGE, answered, checkAllCode } from "../../checks/deployment.ts";
 import type { Finding } from "../../checks/deployment.ts";
 import { differencesOf } from "../../checks/differences.ts";
+import { toVotedStep } from "./canceller/activation.ts";
 import { DEPLOY_ANEW, RULES } from "./open.ts";
 import type { GateDeployment } from "./open.ts";
 import { ParametersError } from "../../parameters.ts";
-import { callOf, stepOf } from "../../engine/plan.ts";
-import type { Call, Step } from "../../engine/plan.ts";
+import { callOf } from "../../engine/plan.ts";
+import type { Step } from "../../engine/plan.ts";
 
-/** `IModelRegistry.Stage`. */
-const STAGE = { shadow: 2n, active: 3n, retired: 4n } as const;
 /** All members apply the same rules. */
 const MIN_MODELS = 1;
 
 const WITH_ROLES = ["ModelRegistry", "Committee", "ProposalOracle"];
-const ROLES = ["DEFAULT_ADMIN_ROLE", "CONFIGURATOR_ROLE", "REVOKER_ROLE", "WEIGHER_ROLE"];
-
 const RETIRED = `the scoring rules are retired for good, so every proposal is Strict: ${DEPLOY_ANEW}`;
-
-const nameRole = (hash: string): string => ROLES.find((role) => hashOf(role) === hash) ?? hash;
-
-const toVotedStep = (gate: GateDeployment, title: string, reason: string, call: Call, gas: number): Step => ({
-  ...stepOf(title, gate.canceller.timelock, call, gas, () => Promise.resolve(false)),
-  reason,
-});
 
 /** The calls of the DAO's timelock that give the gate its committee. */
 export function listSeating(gate: GateDeployment): readonly [admit: Step, activate: Step, configure: Step] {
@@ -61,10 +50,9 @@ export function listSeating(gate: GateDeployment): readonly [admit: Step, activa
 
 async function compareSeats({ committee, reviewed }: GateDeployment): Promise<readonly string[]> {
   const { members, faults, minOperators } = reviewed.committee;
-  const [seats, liveFaults, liveModels, liveOperators] = await committee.configuration();
-  if (seats.length === 0) return ["the DAO has not configured it yet"];
+  const live = await committee.configuration();
+  if (live.members.length === 0) return ["the DAO has not configured it yet"];
 
-  const live = { members: seats, faults: liveFaults, minModels: liveModels, minOperators: liveOperators };
   return differencesOf({ members, faults, minModels: MIN_MODELS, minOperators }, live, "");
 }
 
@@ -82,26 +70,25 @@ async function compareRules({ registry }: GateDeployment): Promise<readonly stri
   return [stage === STAGE.retired ? RETIRED : "the DAO has not activated them yet"];
 }
 
-async function compareRoles({ chain, record, canceller, reviewed }: GateDeployment, contract: Committee) {
+/** Each contract with roles, and the arguments with which its roles are compared. */
+function listRoles({ chain, plan, record, canceller, reviewed }: GateDeployment) {
+  const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 };
   const dao = [canceller.timelock];
   const revokers = reviewed.brake === undefined ? dao : [...dao, reviewed.brake];
   const holders = { DEFAULT_ADMIN_ROLE: dao, CONFIGURATOR_ROLE: dao, REVOKER_ROLE: revokers };
 
-  return roleDifferences({ rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 }, contract, holders);
-}
-
-const listContractsWithRoles = ({ plan }: GateDeployment): readonly (readonly [string, Committee])[] =>
-  plan.contracts
+  return plan.contracts
     .filter(({ id }) => WITH_ROLES.includes(id))
-    .map(({ id, address, artifact }) => [id, plan.connect<Committee>(address, artifact.interface)]);
+    .map(({ id, address }) => ({ id, source, contract: plan.at("Committee", address), holders }));
+}
 
 /** The calls that make the file's `brake` the only one. */
 async function findBrakeCalls(gate: GateDeployment): Promise<readonly Step[]> {
   const steps: Step[] = [];
 
-  for (const [id, contract] of listContractsWithRoles(gate)) {
-    for (const { role, holder, holds } of await compareRoles(gate, contract)) {
-      if (nameRole(role) !== "REVOKER_ROLE") continue;
+  for (const { id, source, contract, holders } of listRoles(gate)) {
+    for (const { role, holder, holds } of await roleDifferences(source, contract, holders)) {
+      if (role !== hashOf("REVOKER_ROLE")) continue;
 
       const title = `${holds ? "Revoke" : "Grant"} REVOKER_ROLE of ${id} for ${holder}`;
       const call = callOf(contract, holds ? "revokeRole" : "grantRole", [role, holder]);
@@ -133,13 +120,11 @@ export async function* checkGate(gate: GateDeployment): AsyncGenerator<Finding> 
 
   yield* checkAllCode(chain.rpc, plan);
 
-  for (const [id, contract] of listContractsWithRoles(gate)) {
-    const describe = async (): Promise<readonly string[]> =>
-      (await compareRoles(gate, contract)).map(
-        ({ role, holder, holds }) => `${holder} ${holds ? "holds" : "does not hold"} ${nameRole(role)}`,
-      );
-    yield { what: `roles of ${id}`, differences: await answered(describe) };
-  }
+  for (const { id, source, contract, holders } of listRoles(gate))
+    yield {
+      what: `roles of ${id}`,
+      differences: await answered(() => checkRoles(source, contract, holders)),
+    };
 
   yield { what: "scoring rules", differences: await answered(() => compareRules(gate)) };
   yield { what: "committee", differences: await answered(() => compareCommittee(gate)) };

@@ -83,6 +83,7 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
     folder,
     record: recorded,
     plan,
+    dao,
     registry,
     committee,
     canceller,

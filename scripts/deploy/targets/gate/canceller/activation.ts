@@ -35,8 +35,14 @@ export interface Gate extends SeatInput {
 const CALL_GAS = 60_000;
 
 /** A call of the DAO's timelock. It is listed only while it is open. */
-export const toVotedStep = ({ dao }: Gate, title: string, reason: string, call: Call): Step => ({
-  ...stepOf(title, dao.timelock, call, CALL_GAS, () => Promise.resolve(false)),
+export const toVotedStep = (
+  { dao }: Pick<Gate, "dao">,
+  title: string,
+  reason: string,
+  call: Call,
+  gas = CALL_GAS,
+): Step => ({
+  ...stepOf(title, dao.timelock, call, gas, () => Promise.resolve(false)),
   reason,
 });
 

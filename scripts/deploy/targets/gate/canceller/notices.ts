@@ -111,7 +111,7 @@ const UNTRIED =
   "proposal Strict. Try `review` on one of its proposals, with an endpoint that takes state overrides.";
 
 /** A sentence if nodes would rate every proposal of the governor Strict, or if that could not be tried. Null if all is well. */
-async function findRehearsalNotice(chain: Chain, dao: ExistingDao): Promise<string | null> {
+export async function findRehearsalNotice(chain: Chain, dao: ExistingDao): Promise<string | null> {
   try {
     const execution = await foreseeExecution([HARMLESS], "A harmless draft", await readDaoAt(chain, dao));
     if (execution.verdict === "untried") return UNTRIED;

@@ -1,17 +1,14 @@
 // Finds how a canceller can stop a governor's proposals: with a role in its timelock, or from its guardian's seat.
 import { ZeroAddress, getAddress } from "ethers";
-import { Abi } from "../../../../../committee/lib/calls.ts";
 import { bravoAbi } from "../../../../../committee/proposals/chain/dialects.ts";
 import { CANCELLER_ROLE, PROPOSER_ROLE } from "../../../../../committee/proposals/chain/find-cancellers.ts";
 import type { GovernorKind } from "../../../../../committee/proposals/chain/governors/governor.ts";
-import { recogniseGovernor } from "../../../../../committee/proposals/chain/governors/table.ts";
+import { ADMINISTERED } from "../../../engine/governor-calldata.ts";
 import { refusal, requireAnswer } from "./refusal.ts";
 import { addressFrom, answerOf, askWith, orNull } from "../../../checks/listings.ts";
 import type { Plan } from "../../../engine/plan.ts";
 
 const LEAST_DELAY_SECONDS = 3_600n;
-
-const ADMINISTERED = new Abi(["function admin() view returns (address)"]);
 
 export interface DaoExecutor {
   /** Where the canceller acts: in a `TimelockController`, or from the guardian's seat. */
@@ -22,13 +19,6 @@ export interface DaoExecutor {
   readonly delaySeconds: bigint;
   /** What the canceller needs in the timelock, or in the `GuardianSeat`. */
   readonly role: "CANCELLER_ROLE" | "PROPOSER_ROLE";
-}
-
-/** The governor of a Compound timelock, which names it as its admin; undefined for any other executor. */
-export async function findGovernorOf(reader: Plan, executor: string): Promise<string | undefined> {
-  const admin = await addressFrom(reader, ADMINISTERED.at(executor).admin());
-
-  return admin !== null && (await recogniseGovernor(admin, askWith(reader))) !== null ? admin : undefined;
 }
 
 /** Rejects with a `ParametersError` that names the cause and the way out. */

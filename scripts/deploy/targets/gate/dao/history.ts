@@ -1,6 +1,5 @@
 // What a DAO did before Breakwater was deployed. Many endpoints do not serve that.
 import { ZeroHash, dataSlice, getAddress, id as hashOfText } from "ethers";
-import { ChainError } from "../../../../../committee/chain/errors.ts";
 import type { RawLog } from "../../../../../committee/chain/logs.ts";
 import { quantity } from "../../../../../committee/chain/rpc.ts";
 import type { Chain } from "../../../engine/chain.ts";
@@ -9,21 +8,15 @@ import type { ExistingDao } from "./check-governor.ts";
 import { hasCancellerCode, isCancellerOf } from "../canceller/recognise.ts";
 import { ParametersError } from "../../../parameters.ts";
 import type { Plan } from "../../../engine/plan.ts";
+import { SIGNAL, nullIfUnread } from "./reader.ts";
 
-const SIGNAL = new AbortController().signal;
 const ROLE_GRANTED = hashOfText("RoleGranted(bytes32,address,address)");
 /** Before OpenZeppelin 5, a timelock's admin role had a name of its own. */
 const ROLES = [PROPOSER_ROLE, ZeroHash, hashOfText("TIMELOCK_ADMIN_ROLE")];
 
 /** Null where the endpoint does not answer. */
-async function tryToRead<Answer>({ rpc }: Chain, method: string, params: readonly unknown[]) {
-  try {
-    return (await rpc.send(method, params, SIGNAL)) as Answer;
-  } catch (error) {
-    if (error instanceof ChainError) return null;
-    throw error;
-  }
-}
+const tryToRead = <Answer>({ rpc }: Chain, method: string, params: readonly unknown[]) =>
+  rpc.send(method, params, SIGNAL).catch(nullIfUnread) as Promise<Answer | null>;
 
 /** The block in which the governor was created, by bisection. */
 export async function findCreationBlock(chain: Chain, governor: string): Promise<number> {
