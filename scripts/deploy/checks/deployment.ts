@@ -45,6 +45,13 @@ const checkWaiting = async (input: CheckInput): Promise<readonly string[]> => {
   return found.flat();
 };
 
+/** By their places, because the contract's ABI has other names for them than its interface. */
+export async function readConfiguration(committee: Committee) {
+  const [members, faults, minModels, minOperators, suspended] = await committee.configuration();
+
+  return { members, faults, minModels, minOperators, suspended };
+}
+
 /** The ledger moves a member's weight away from its base. */
 const checkCommittee = async ({
   breakwater: { committee },
@@ -56,7 +63,7 @@ const checkCommittee = async ({
   const { faults, minModels, minOperators } = parameters.committee;
   const reviewed = { faults, minModels, minOperators, members: seats, suspended: 0 };
   return [
-    ...differencesOf(reviewed, await committee.configuration(), ""),
+    ...differencesOf(reviewed, await readConfiguration(committee), ""),
     ...differencesOf(weights, await committee.baseWeights(), "weightBps"),
   ];
 };

@@ -1,7 +1,7 @@
 // How a gate without a lending pool differs from its parameters, and which calls of the DAO mend that.
 import { RULES_HASH } from "../../../../committee/proposals/rules-hash.ts";
 import { checkRoles, hashOf, roleDifferences } from "../../checks/roles.ts";
-import { GATE_PART, STAGE, answered, checkAllCode } from "../../checks/deployment.ts";
+import { GATE_PART, STAGE, answered, checkAllCode, readConfiguration } from "../../checks/deployment.ts";
 import type { Finding } from "../../checks/deployment.ts";
 import { differencesOf } from "../../checks/differences.ts";
 import { toVotedStep } from "./canceller/activation.ts";
@@ -50,7 +50,7 @@ export function listSeating(gate: GateDeployment): readonly [admit: Step, activa
 
 async function compareSeats({ committee, reviewed }: GateDeployment): Promise<readonly string[]> {
   const { members, faults, minOperators } = reviewed.committee;
-  const live = await committee.configuration();
+  const live = await readConfiguration(committee);
   if (live.members.length === 0) return ["the DAO has not configured it yet"];
 
   return differencesOf({ members, faults, minModels: MIN_MODELS, minOperators }, live, "");
