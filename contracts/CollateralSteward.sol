@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {ICollateralSteward} from "./interfaces/ICollateralSteward.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
 import {BoundedCall} from "./libraries/shared/BoundedCall.sol";
+import {Replaceable} from "./libraries/shared/Replaceable.sol";
 import {StewardActions} from "./libraries/steward/StewardActions.sol";
 import {StewardBook} from "./libraries/steward/StewardBook.sol";
 import {StewardSetup} from "./libraries/steward/StewardSetup.sol";
@@ -43,7 +43,7 @@ import {MarketId, MarketKind} from "./types/MarketId.sol";
 /// timelock) to choose both. Whoever sets the score at will (f + 1 colluding members with honest observations beside
 /// theirs, or q of them) can tighten within budget and drift, and loosen up to the calm value, never faster than
 /// `loosenDelay` and never past a canceller (G6).
-contract CollateralSteward is ICollateralSteward, AccessControl, ReentrancyGuardTransient {
+contract CollateralSteward is ICollateralSteward, Replaceable, ReentrancyGuardTransient {
     using StewardBook for StewardState.Book;
 
     /// @notice Held by a TimelockController: sets policies.

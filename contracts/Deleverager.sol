@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {IERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Permit.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
@@ -21,6 +20,7 @@ import {Dust} from "./libraries/deleverager/Dust.sol";
 import {Repayment} from "./libraries/deleverager/Repayment.sol";
 import {ScoreReader} from "./libraries/liquidity/ScoreReader.sol";
 import {requireInRange} from "./libraries/shared/InRange.sol";
+import {Replaceable} from "./libraries/shared/Replaceable.sol";
 import {Bps, ONE_BPS} from "./types/Bps.sol";
 import {MarketId} from "./types/MarketId.sol";
 
@@ -51,7 +51,7 @@ import {MarketId} from "./types/MarketId.sol";
 /// Trusts: the pool and its price oracle. An attacker who controls the score can only move the trigger within a borrower's
 /// bounds. The holder of CONFIGURATOR_ROLE can do that too, and can enable a disabled asset again. Each new policy may also
 /// lower the recorded price of an asset that is not stopped, by half at most.
-contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, ReentrancyGuardTransient {
+contract Deleverager is IDeleverager, IDeleveragerDust, Replaceable, ReentrancyGuardTransient {
     using AaveReserve for uint256;
     using Dust for Dust.Prices;
     using EnumerableSet for EnumerableSet.AddressSet;
@@ -109,8 +109,9 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         for (uint256 i = 0; i < assets.length; ++i) _notePrice(assets[i]);
     }
 
-    function protect(Terms calldata terms, Permit[] calldata permits) external override nonReentrant {
+    function protect(Terms memory terms, Permit[] calldata permits) external override nonReentrant {
         // Check:
+        _requireInForce();
         requireInRange("lowTrigger", terms.lowTrigger, ONE_BPS + 1, MAX_TRIGGER);
         requireInRange("highTrigger", terms.highTrigger, terms.lowTrigger, MAX_TRIGGER);
         requireInRange("maxFee", terms.maxFee.toUint(), 1, MAX_FEE);
@@ -188,7 +189,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         return true;
     }
 
-    function setPolicy(address asset, Policy calldata policy) external override onlyRole(CONFIGURATOR_ROLE) {
+    function setPolicy(address asset, Policy memory policy) external override onlyRole(CONFIGURATOR_ROLE) {
         // Check: `marketOf` reverts for a market that is not listed.
         _aTokenOf(asset);
         bool hasScore = MarketId.unwrap(policy.marketId) != 0;
@@ -237,7 +238,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
 
     function isDust(
         address borrower,
-        address[] calldata assets,
+        address[] memory assets,
         uint16 lowTrigger
     ) external view override returns (bool) {
         uint256 asked = 0;
@@ -382,7 +383,7 @@ contract Deleverager is IDeleverager, IDeleveragerDust, AccessControl, Reentranc
         return Math.min(debt.most, LEAST_UNITS * Math.ceilDiv(debt.unit, debt.price));
     }
 
-    function _checkAssets(bytes32 field, address[] calldata assets) private view {
+    function _checkAssets(bytes32 field, address[] memory assets) private view {
         requireInRange(field, assets.length, 1, MAX_ASSETS);
         for (uint256 i = 0; i < assets.length; ++i) _aTokenOf(assets[i]);
     }

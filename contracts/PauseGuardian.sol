@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {ICommitteeHolder} from "./interfaces/ICommitteeHolder.sol";
@@ -15,6 +14,7 @@ import {EmergencyOrders} from "./libraries/guardian/EmergencyOrders.sol";
 import {GuardianPolicy} from "./libraries/guardian/GuardianPolicy.sol";
 import {BoundedCall} from "./libraries/shared/BoundedCall.sol";
 import {CodeStore} from "./libraries/shared/CodeStore.sol";
+import {Replaceable} from "./libraries/shared/Replaceable.sol";
 import {SpendingLog} from "./libraries/shared/SpendingLog.sol";
 import {MarketId} from "./types/MarketId.sol";
 
@@ -49,7 +49,7 @@ import {MarketId} from "./types/MarketId.sol";
 ///
 /// Trusts: the oracle for scores and for who its committee is, each policy's adapter to raise its protocol's ladder and
 /// nothing else, the holder of CONFIGURATOR_ROLE (a timelock) to choose both.
-contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuardTransient {
+contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTransient {
     using BreachLadder for BreachLadder.State;
     using EmergencyOrders for EmergencyOrders.Book;
     using EmergencyOrders for EmergencyRaise;
@@ -93,7 +93,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
         if (brake != address(0)) _grantRole(DISABLER_ROLE, brake);
     }
 
-    function setPolicy(MarketId marketId, Policy calldata policy) external override onlyRole(CONFIGURATOR_ROLE) {
+    function setPolicy(MarketId marketId, Policy memory policy) external override onlyRole(CONFIGURATOR_ROLE) {
         // Check: the policy is of the market whose score it follows, every field is in its bound, the adapter can raise.
         policy.checkMarket(marketId, oracle.marketOf(marketId));
         policy.validate(committee);
@@ -149,9 +149,9 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
 
     /// @notice Raises a ladder to each rung that a policy names, and always reverts: with `Rehearsed` where the protocol
     /// obeyed. Nothing else shows for every protocol that an adapter holds its roles. Only this contract.
-    function rehearse(Policy calldata policy) external {
+    function rehearse(Policy memory policy) external {
         // Check:
-        if (msg.sender != address(this)) revert OnlySelf(msg.sender);
+        _requireSelf();
 
         // Interaction: upwards, since a lower rung may need a role that a higher one does without.
         for (uint256 i = 0; i < policy.rungs.length; ++i) {
@@ -164,7 +164,7 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     /// @notice The raise of one market of `trigger`, after its round was counted. Only this contract.
     function raiseOne(MarketId marketId) external returns (Reason) {
         // Check:
-        if (msg.sender != address(this)) revert OnlySelf(msg.sender);
+        _requireSelf();
         Policy memory policy = policyOf(marketId);
         BreachLadder.State memory state = _states[marketId];
         Rung wanted = _armIfUndone(policy, state).due(policy.rungs);
@@ -254,11 +254,11 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
     }
 
     function emergencyStateOf(MarketId marketId) external view override returns (uint64 nonce, uint8 raisesLeft) {
-        return (_orders[marketId].nonce, uint8(_ordersLeft(marketId, policyOf(marketId), Rung.BorrowOff)));
+        return (_orders[marketId].nonce, uint8(ordersLeft(marketId, Rung.BorrowOff)));
     }
 
     /// @notice The orders for a rung that the budget holds now. Orders for lower rungs have taken none of them.
-    function ordersLeft(MarketId marketId, Rung rung) external view returns (uint256) {
+    function ordersLeft(MarketId marketId, Rung rung) public view returns (uint256) {
         return _ordersLeft(marketId, policyOf(marketId), rung);
     }
 
@@ -347,6 +347,10 @@ contract PauseGuardian is IPauseGuardian, AccessControl, EIP712, ReentrancyGuard
 
     function _ordersLeft(MarketId marketId, Policy memory policy, Rung rung) internal view virtual returns (uint256) {
         return _orders[marketId].raisesLeft(policy, rung);
+    }
+
+    function _requireSelf() private view {
+        if (msg.sender != address(this)) revert OnlySelf(msg.sender);
     }
 
     function _known(MarketId marketId) internal view returns (Policy memory policy) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
-import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {IAdaptiveRoom} from "./interfaces/IAdaptiveRoom.sol";
 import {ICapAdapter} from "./interfaces/ICapAdapter.sol";
@@ -13,6 +12,7 @@ import {AdaptiveRoom} from "./libraries/caps/AdaptiveRoom.sol";
 import {CapPolicy} from "./libraries/caps/CapPolicy.sol";
 import {CapTrail} from "./libraries/caps/CapTrail.sol";
 import {BoundedCall} from "./libraries/shared/BoundedCall.sol";
+import {Replaceable} from "./libraries/shared/Replaceable.sol";
 import {ONE_BPS} from "./types/Bps.sol";
 import {MarketId, MarketKind, toMarketId} from "./types/MarketId.sol";
 
@@ -43,7 +43,7 @@ import {MarketId, MarketKind, toMarketId} from "./types/MarketId.sol";
 /// Trusts: the oracle for scores, each policy's adapter to read and write its protocol, the holder of CONFIGURATOR_ROLE (a
 /// timelock) to choose both. Whoever sets the score at will can choose between the least room and the calm one.
 /// Whoever moves usage back and forth across blocks can widen an adaptive room up to `roomBps`.
-contract TrailingCaps is ITrailingCaps, IAdaptiveRoom, AccessControl, ReentrancyGuardTransient {
+contract TrailingCaps is ITrailingCaps, IAdaptiveRoom, Replaceable, ReentrancyGuardTransient {
     using AdaptiveRoom for Estimate;
     using CapTrail for Track;
 

@@ -2,10 +2,9 @@
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import { readEach, silence } from "../chain/views.ts";
 import type { NodeConfig } from "../config.ts";
-import { successionsAbi } from "../lib/abi.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { SUCCESSIONS } from "../lib/successions.ts";
+import { viewSuccessor } from "../lib/successions.ts";
 
 /** The newest successor of each contract that was replaced. */
 export type Successors = ReadonlyMap<Hex, Hex>;
@@ -34,7 +33,7 @@ async function readNewest(named: Hex, committee: Hex | undefined, at: PinnedRead
   let newest = named;
 
   for (newest of line) {
-    const view = successionsAbi.at(SUCCESSIONS).successorOf(committee ?? newest, newest);
+    const view = viewSuccessor(newest, committee);
     const [read] = await readEach([view], at);
     if (read.is === "revert") throw silence(view);
 

@@ -4,6 +4,7 @@ import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
 import type { CreatedProposal } from "../proposals/chain/governor-log.ts";
 import type { Tools } from "../proposals/chain/payload.ts";
+import { listAppointees } from "../proposals/chain/replaced.ts";
 import type { Simulator } from "../proposals/chain/simulate.ts";
 import { takeProposalSnapshot } from "../proposals/chain/snapshot.ts";
 import { EXAMPLE_BANDS, classOf, scoreProposal } from "../proposals/score.ts";
@@ -67,10 +68,11 @@ export async function examineProposal(
   const vote = voteOf(snapshot, governor, marketId);
   const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
 
-  return async ({ block, at, kind, cancellers, isGateUnknown, votesAt }) => {
+  return async ({ block, at, kind, cancellers, isGateUnknown, votesAt, history }) => {
     const addresses = cancellers.map(({ address }) => address);
     const terms = await readGovernor(governor, block, at, addresses, kind);
-    const live = (await readVote(vote, snapshot, terms, at, undefined, proposal)) ?? unknown;
+    const appointees = listAppointees(history.proposals);
+    const live = (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
     return judge({ ...live, ...doubt, token: votesAt }, snapshot, terms.bands, degraded);

@@ -279,6 +279,8 @@ export interface VoteState {
   readonly review?: { readonly class: RiskClass; readonly scoreBps: number };
   /** What its score does not show, such as a draft that is sent otherwise than its file seems to say. */
   readonly warnings?: readonly string[];
+  /** Set where it calls a hook or a deleverager that has a successor. A warning names both. */
+  readonly callsReplaced?: true;
   readonly createdAt?: number;
   /** The timelock's wait before an execution, without what the gate adds; null where no timelock says. */
   readonly delaySeconds?: number | null;

@@ -7,6 +7,7 @@ import { findCancellers } from "../proposals/chain/find-cancellers.ts";
 import type { GovernorKind } from "../proposals/chain/governors/governor.ts";
 import { askAt, readKind } from "../proposals/chain/governors/table.ts";
 import { warnOfEqualCalls } from "../proposals/chain/obstacles.ts";
+import { warnOfReplacedTargets } from "../proposals/chain/replaced.ts";
 import { ETHER } from "../proposals/effects/called.ts";
 import { accountOf } from "../proposals/effects/list.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
@@ -87,7 +88,7 @@ export type Governor = Awaited<ReturnType<typeof readGovernor>>;
 export async function readVote(
   vote: VoteState,
   snapshot: ProposalSnapshot,
-  { kind, times, timelock, cancellers, bands, counting }: Governor,
+  { kind, times, timelock, cancellers, bands, counting, appointees }: Governor & { readonly appointees?: readonly Hex[] },
   at: PinnedReader,
   oracle?: Hex,
   calls: ProposalCalls = listCalls(snapshot),
@@ -95,10 +96,11 @@ export async function readVote(
   const { governor, tally, token } = vote;
   const id = BigInt(vote.id);
   const views = [governorAbi.at(governor).state(id), votesAbi.at(token ?? governor).decimals()] as const;
-  const [[state, decimals], { votes, end: deadline, eta }, conditions] = await Promise.all([
+  const [[state, decimals], { votes, end: deadline, eta }, conditions, ofReplaced] = await Promise.all([
     readOptionalViews(views, at),
     kind.readProgress(governor, id, askAt(at)),
     readConditions(snapshot, at, oracle),
+    warnOfReplacedTargets(snapshot.actions ?? [], at, appointees),
   ]);
   if (state === null) return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
@@ -114,12 +116,14 @@ export async function readVote(
     throw silence(governorAbi.at(governor).proposalRisk(id));
 
   const awaitsQueue = ["pending", "active", "succeeded"].includes(shown);
-  const obstacles = awaitsQueue ? await warnOfEqualCalls(snapshot.actions ?? [], timelock, askAt(at)) : [];
+  const ofEqual = awaitsQueue ? await warnOfEqualCalls(snapshot.actions ?? [], timelock, askAt(at)) : [];
+  const obstacles = [...ofEqual, ...ofReplaced];
   const warned =
     obstacles.length === 0 ? vote : { ...vote, warnings: [...(vote.warnings ?? []), ...obstacles] };
 
   return {
     ...warned,
+    ...(ofReplaced.length > 0 && { callsReplaced: true }),
     ...(cancellers.length > 0 &&
       (await describeCancellers({ ...warned, state: shown }, { cancellers, demands, calls }, at))),
     conditions,

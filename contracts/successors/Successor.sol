@@ -48,7 +48,8 @@ abstract contract Successor {
     function _announceTakeover() internal {
         if (msg.sender != installer) revert OnlyInstaller(msg.sender, installer);
 
-        _successions.announce({authority: predecessor, predecessor: predecessor, successor: address(this)});
+        address former = predecessor;
+        _successions.announce({authority: former, predecessor: former, successor: address(this)});
     }
 
     /// @dev Storing policies takes most of a takeover's gas, so anybody may do it beforehand. A policy that has changed

@@ -6,18 +6,18 @@ import {ICapAdapter} from "../interfaces/ICapAdapter.sol";
 import {ICollateralSteward} from "../interfaces/ICollateralSteward.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {MarketId} from "../types/MarketId.sol";
-import {Successor} from "./Successor.sol";
+import {HookSuccessor} from "./HookSuccessor.sol";
 
 /// @title SuccessorCaps
 /// @notice Trailing caps that go on where live ones stop (U1, U2). A cap that the predecessor wrote is no limit for them.
-contract SuccessorCaps is TrailingCaps, Successor {
+contract SuccessorCaps is TrailingCaps, HookSuccessor {
     constructor(
         IRiskOracle newOracle,
         ICollateralSteward newSteward,
         address admin,
         address brake,
         Succession memory succession
-    ) TrailingCaps(newOracle, newSteward, admin, brake) Successor(succession) {}
+    ) TrailingCaps(newOracle, newSteward, admin, brake) HookSuccessor(succession, admin, brake) {}
 
     /// @notice Takes over every asset that has a policy. Only the installer.
     function takeOver(address formerAdapter, ICapAdapter adapter) external nonReentrant {
@@ -25,6 +25,8 @@ contract SuccessorCaps is TrailingCaps, Successor {
 
         MarketId[] memory ids = TrailingCaps(predecessor).marketIds();
         for (uint256 i = 0; i < ids.length; ++i) _takeOverMarket(ids[i], formerAdapter, adapter);
+
+        _takeOverRoles();
     }
 
     function _takeOverMarket(MarketId marketId, address formerAdapter, ICapAdapter adapter) private {

@@ -6,7 +6,7 @@ import {Deleverager} from "../Deleverager.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {IAaveDebt} from "../interfaces/aave/IAaveDebt.sol";
 import {IAavePoolAddressesProvider} from "../interfaces/aave/IAavePoolAddressesProvider.sol";
-import {Successor} from "./Successor.sol";
+import {HookSuccessor} from "./HookSuccessor.sol";
 
 /// @title SuccessorDeleverager
 /// @notice A deleverager that takes the policies and the disabled assets of a live one (U1, U2). It takes no borrower's
@@ -15,7 +15,7 @@ import {Successor} from "./Successor.sol";
 /// the two contracts' records, so a takeover never lowers one (D6).
 ///
 /// Trusts: the predecessor's records. Where it has none, the first price that is noted counts, as in every deleverager.
-contract SuccessorDeleverager is Deleverager, Successor {
+contract SuccessorDeleverager is Deleverager, HookSuccessor {
     bool private _hasTakenOver;
 
     constructor(
@@ -24,7 +24,7 @@ contract SuccessorDeleverager is Deleverager, Successor {
         address admin,
         address brake,
         Succession memory succession
-    ) Deleverager(newProvider, newOracle, admin, brake) Successor(succession) {
+    ) Deleverager(newProvider, newOracle, admin, brake) HookSuccessor(succession, admin, brake) {
         address[] memory assets = IAaveDebt(address(pool)).getReservesList();
         for (uint256 i = 0; i < assets.length; ++i) {
             if (!Deleverager(predecessor).isDisabled(assets[i])) continue;
@@ -43,6 +43,8 @@ contract SuccessorDeleverager is Deleverager, Successor {
 
         address[] memory assets = IAaveDebt(address(pool)).getReservesList();
         for (uint256 i = 0; i < assets.length; ++i) _takeOverAsset(assets[i]);
+
+        _takeOverRoles();
     }
 
     function _quote(Request memory request) internal view override returns (Quote memory offer, uint256 toSwitchOff) {
@@ -52,6 +54,15 @@ contract SuccessorDeleverager is Deleverager, Successor {
         offer.reason = Reason.AssetStopped;
         offer.repaid = 0;
         offer.taken = 0;
+    }
+
+    /// @dev What is disabled here outlasts the takeover, so a brake that the DAO has dismissed must not do it meanwhile (U3).
+    function _checkRole(bytes32 role) internal view override {
+        super._checkRole(role);
+
+        if (role == DISABLER_ROLE && !_hasTakenOver && !_holdsOnPredecessor(role, msg.sender)) {
+            revert AccessControlUnauthorizedAccount(msg.sender, role);
+        }
     }
 
     function _takeOverAsset(address asset) private {

@@ -7,18 +7,18 @@ import {ICollateralSteward} from "../interfaces/ICollateralSteward.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {StewardState} from "../libraries/steward/StewardState.sol";
 import {MarketId} from "../types/MarketId.sol";
-import {Successor} from "./Successor.sol";
+import {HookSuccessor} from "./HookSuccessor.sol";
 
 /// @title SuccessorSteward
 /// @notice A steward that goes on where a live one stops (U1, U2). Only a dwell that is not full yet starts again, because
 /// a steward does not show all of it.
-contract SuccessorSteward is CollateralSteward, Successor {
+contract SuccessorSteward is CollateralSteward, HookSuccessor {
     constructor(
         IRiskOracle newOracle,
         address admin,
         address brake,
         Succession memory succession
-    ) CollateralSteward(newOracle, admin, brake) Successor(succession) {}
+    ) CollateralSteward(newOracle, admin, brake) HookSuccessor(succession, admin, brake) {}
 
     /// @notice Pays for storing a market's policy ahead of `takeOver`, and has no other effect. Anyone may call.
     /// @return code Where the policy is stored.
@@ -35,6 +35,8 @@ contract SuccessorSteward is CollateralSteward, Successor {
 
         MarketId[] memory ids = oracle.marketIds();
         for (uint256 i = 0; i < ids.length; ++i) _takeOverMarket(ids[i], formerAdapter, adapter);
+
+        _takeOverRoles();
     }
 
     function _takeOverMarket(MarketId marketId, address formerAdapter, ICollateralAdapter adapter) private {

@@ -16,6 +16,7 @@ import { readPayload, withinLimits } from "../../committee/proposals/chain/paylo
 import { draftSnapshot } from "../../committee/proposals/snapshot.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { createPublished } from "../../committee/proposals/chain/published.ts";
+import { listAppointees, warnOfReplacedTargets } from "../../committee/proposals/chain/replaced.ts";
 import { createSimulator } from "../../committee/proposals/chain/simulate.ts";
 import { titleOf } from "../../committee/proposals/chain/snapshot.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
@@ -184,6 +185,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     const obstacles = [
       ...(isForGovernor ? await listObstacles(draft.actions, governor, askAt(at)) : []),
       ...(await listCarriedObstacles(actions ?? [], askAt(at))),
+      ...(await warnOfReplacedTargets(actions ?? [], at, listAppointees(dao.history.proposals))),
     ];
     const vote = {
       ...voteOf(snapshot, governor, ZeroHash as Hex),

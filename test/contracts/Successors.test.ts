@@ -60,11 +60,9 @@ describe("SuccessorGuardian", () => {
     await expect(takeOver()).to.emit(successions, "Replaced").withArgs(guardian, guardian, next);
     expect((await guardian.stateOf(id)).enabled).to.equal(false);
 
-    await appoint(guardian, rival);
-    for (const late of [next, rival])
-      await expect(late.takeOver(pauseAdapter, pauseAdapter))
-        .to.be.revertedWithCustomError(successions, "AlreadyReplaced")
-        .withArgs(guardian, next);
+    await expect(takeOver())
+      .to.be.revertedWithCustomError(successions, "AlreadyReplaced")
+      .withArgs(guardian, next);
   });
 
   it("reverts with ForeignAdapter while an enabled policy names another adapter", async () => {

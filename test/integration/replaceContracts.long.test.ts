@@ -3,11 +3,13 @@ import { rmSync } from "node:fs";
 import { expect } from "chai";
 import { ZeroHash, id as hashOfText } from "ethers";
 import { network } from "hardhat";
+import { SUCCESSIONS } from "../../committee/lib/successions.ts";
 import { freePorts } from "../../scripts/local-chain/members.ts";
 import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import { readRefusal } from "../fixtures/aGate.ts";
 import { ENTRY, FILE, aFolder, aTrial } from "../fixtures/aTrial.ts";
 import { DAO, GREEN } from "../fixtures/anExample.ts";
+import type { Calls } from "../fixtures/anExample.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { TIMELOCK_DELAY, aReplacing, useCodeOf } from "../fixtures/replacing.ts";
 
@@ -76,6 +78,33 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
 
     replacing.name();
     expect(await readRefusal(trial.check())).to.contain("holds SUCCESSOR_ROLE");
+    await passTimelock();
+  });
+
+  it("U4 lets an outdated proposal fail, and gives no dismissed brake its role back", async () => {
+    const [first, second] = ["6", "7"].map((digit) => `0x${digit.repeat(40)}`);
+    const readProposal = () => (trial.read("deployments/trial/proposal/calls.json") as Calls).calls;
+    trial.edit((file) => (file.brake = first));
+    await replacing.propose("PauseGuardian");
+    const outdated = readProposal().find(({ title }) => title.includes("take over"))!;
+
+    trial.edit((file) => (file.brake = second));
+    await replacing.propose("PauseGuardian");
+    const successions = await ethers.getContractAt("Successions", SUCCESSIONS);
+    await expect(replacing.dao.sendTransaction({ to: outdated.to, data: outdated.data })).to.be.revertedWithCustomError(
+      successions,
+      "NotAppointed",
+    );
+
+    const timelock = await replacing.actAs("TimelockController");
+    const guardian = await ethers.getContractAt("PauseGuardian", replacing.readAddress("PauseGuardian"), timelock);
+    for (const change of ["grantRole", "revokeRole"] as const)
+      await guardian[change](hashOfText("DISABLER_ROLE"), DAO);
+    trial.edit((file) => (file.brake = DAO));
+    expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${DAO} was dismissed`);
+
+    trial.edit((file) => (file.brake = trial.reviewed.brake));
+    replacing.name();
     await passTimelock();
   });
 

@@ -14,11 +14,13 @@ export interface Told {
   readonly execution: boolean;
   /** How it was announced to end the gate. Once it is executed, its review no longer shows that. */
   readonly endsGate?: NonNullable<Review["endsGate"]>;
+  /** An alert has said that it calls a contract which has a successor. */
+  readonly callsReplaced?: true;
   /** How it ended, and the number of the block in which that was first seen. */
   readonly end: { readonly state: Review["state"]; readonly block: bigint } | null;
 }
 
-export type NewsEvent = `proposal.${"appeared" | "rose" | "quorum" | "executable" | "ended" | "resumed"}`;
+export type NewsEvent = `proposal.${"appeared" | "rose" | "quorum" | "outdated" | "executable" | "ended" | "resumed"}`;
 
 export interface News {
   readonly event: NewsEvent;
@@ -90,6 +92,7 @@ export function findNews(
     quorum: findAnnouncedQuorum(vote, told?.quorum ?? null),
     execution: told?.execution === true || (isRisky && isSoonExecutable(vote, Number(block.timestamp))),
     ...(endsGate !== undefined && { endsGate }),
+    ...((told?.callsReplaced ?? vote.callsReplaced) && { callsReplaced: true }),
     end:
       told?.end?.state === vote.state
         ? told.end
@@ -155,6 +158,7 @@ function findEvent(before: Told | undefined, after: Told, isRisky: boolean): New
   if (before === undefined) return "proposal.appeared";
   if (before.end !== null && isFollowed) return "proposal.resumed";
   if (after.class !== before.class) return "proposal.rose";
+  if (after.callsReplaced !== before.callsReplaced) return "proposal.outdated";
   if (after.execution !== before.execution) return "proposal.executable";
 
   return after.quorum === before.quorum ? null : "proposal.quorum";
@@ -178,6 +182,8 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.quorum":
       if (before?.quorum == null) return `The quorum of a ${subject} is raised.`;
       return `The quorum of a ${subject} has changed${hasRaisedQuorum(vote) ? "" : " back to the normal one"}.`;
+    case "proposal.outdated":
+      return `A ${subject} may have no effect, because it calls a contract that has a successor.`;
     case "proposal.executable":
       return `A ${subject} can soon be executed.`;
     case "proposal.resumed":

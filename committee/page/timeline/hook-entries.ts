@@ -15,10 +15,9 @@ import type { DecodedEvent } from "./events.ts";
 import { nameSetting } from "./rows.ts";
 import { RISK_KINDS } from "./sources.ts";
 import type { Hook } from "./sources.ts";
-import { PARAMETERS, RUNG_SWITCHES, describeSwitch } from "./words.ts";
+import { CONTRACT_NAMES, PARAMETERS, RUNG_SWITCHES, describeSwitch } from "./words.ts";
 
 const ABIS = { steward: stewardAbi, guardian: guardianAbi, caps: capsAbi } as const;
-const HOOK_NAMES = { steward: "the steward", guardian: "the guardian", caps: "the trailing caps" } as const;
 
 export async function draftHookEntry(
   event: DecodedEvent,
@@ -46,7 +45,7 @@ export async function draftHookEntry(
   const act = actionOf(event.log, hook, () => ({ name, kind }));
   if (act === null) {
     const verb = event.name === "PolicySet" ? "Set the policy of" : "Switched off";
-    return { ...base, ...author, action: `${verb} ${HOOK_NAMES[hook]} for ${name}.` };
+    return { ...base, ...author, action: `${verb} ${CONTRACT_NAMES[hook] ?? hook} for ${name}.` };
   }
 
   const draft = {

@@ -11,6 +11,7 @@ import { draftPoolEntry, listValues } from "./pool-entries.ts";
 import type { LoggedChange } from "./pool-entries.ts";
 import { makeId } from "./rows.ts";
 import type { Row } from "./rows.ts";
+import { joinTakeovers } from "./takeovers.ts";
 
 export async function describeTransaction(
   events: readonly DecodedEvent[],
@@ -21,9 +22,11 @@ export async function describeTransaction(
   if (log === undefined) return [];
 
   const author = findAuthor(events, deps);
-  const drafts = (await Promise.all(events.map((event) => draftEntry(event, author, deps)))).filter(
-    (draft) => draft !== null,
-  );
+  const drafted = events.map(async (event) => {
+    const draft = await draftEntry(event, author, deps);
+    return draft === null ? [] : [{ event, draft }];
+  });
+  const drafts = await joinTakeovers((await Promise.all(drafted)).flat(), deps);
   const changes = (await Promise.all(events.map((event) => readChanges(event, deps)))).flat();
 
   const byAction = Map.groupBy(

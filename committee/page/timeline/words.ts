@@ -38,3 +38,11 @@ export const formatAmount = (amount: number): string =>
 /** The contracts' Parameter and Rung, each in its order. */
 export const PARAMETERS = ["ltv", "liquidation threshold", "supply cap", "borrow cap"] as const;
 export const RUNG_SWITCHES = [undefined, "borrowing-off", "ltv-zero", "frozen", "paused"] as const;
+
+/** By their roles among the timeline's sources. */
+export const CONTRACT_NAMES: Readonly<Record<string, string>> = {
+  steward: "the steward",
+  guardian: "the guardian",
+  caps: "the trailing caps",
+  deleverager: "the deleverager",
+};

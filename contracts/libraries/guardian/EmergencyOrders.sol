@@ -65,9 +65,10 @@ library EmergencyOrders {
         if (order.rung > emergency.ceiling) revert IPauseGuardian.RungAboveCeiling(order.rung, emergency.ceiling);
         if (order.from != current) revert IPauseGuardian.LadderMoved(order.from, current);
         if (order.nonce != book.nonce) revert IPauseGuardian.WrongNonce(order.nonce, book.nonce);
-        if (block.timestamp > order.validUntil) revert IPauseGuardian.OrderExpired(order.validUntil, block.timestamp);
+        uint64 validUntil = order.validUntil;
+        if (block.timestamp > validUntil) revert IPauseGuardian.OrderExpired(validUntil, block.timestamp);
         uint256 latest = block.timestamp + emergency.validity.toSeconds();
-        if (order.validUntil > latest) revert IPauseGuardian.OrderValidTooLong(order.validUntil, latest);
+        if (validUntil > latest) revert IPauseGuardian.OrderValidTooLong(validUntil, latest);
     }
 
     /// @notice Reverts unless enough active members, of enough operators, have signed `digest`.

@@ -23,7 +23,7 @@ library GuardianPolicy {
 
     /// @notice Reverts unless the policy names what the market names: else one market's score would stop another.
     function checkMarket(
-        IPauseGuardian.Policy calldata policy,
+        IPauseGuardian.Policy memory policy,
         MarketId marketId,
         IRiskOracle.Market memory market
     ) internal pure {
@@ -33,7 +33,7 @@ library GuardianPolicy {
     }
 
     /// @notice Reverts unless every field is in its bound, the rungs hang together, and the protocol has them.
-    function validate(IPauseGuardian.Policy calldata policy, IRoster committee) internal view {
+    function validate(IPauseGuardian.Policy memory policy, IRoster committee) internal view {
         requireInRange("budget", policy.budget, 1, 16);
         requireInRange("budgetPeriod", policy.budgetPeriod.toSeconds(), 1 days, 90 days);
         requireInRange("silence", policy.silence.toSeconds(), 1 days, 90 days);
@@ -42,7 +42,7 @@ library GuardianPolicy {
         uint256 quorum = CommitteeRules.quorumOf(committee);
         uint256 lower = 0;
         for (uint256 i = 0; i < RUNGS; ++i) {
-            IPauseGuardian.RungPolicy calldata rung = policy.rungs[i];
+            IPauseGuardian.RungPolicy memory rung = policy.rungs[i];
             if (rung.enter.toUint() == 0) continue;
             _checkSupported(Rung(i + 1), supported);
             _validateRung(rung, i + 1, lower, quorum);
@@ -58,7 +58,7 @@ library GuardianPolicy {
 
     /// @dev `lower` is the threshold of the next lower rung in use.
     function _validateRung(
-        IPauseGuardian.RungPolicy calldata rung,
+        IPauseGuardian.RungPolicy memory rung,
         uint256 number,
         uint256 lower,
         uint256 quorum
@@ -72,8 +72,8 @@ library GuardianPolicy {
     }
 
     /// @dev Against the present committee; the quorum of a later one holds when an order is used.
-    function _validateEmergency(IPauseGuardian.Policy calldata policy, IRoster committee, uint256 quorum) private view {
-        IPauseGuardian.EmergencyPolicy calldata emergency = policy.emergency;
+    function _validateEmergency(IPauseGuardian.Policy memory policy, IRoster committee, uint256 quorum) private view {
+        IPauseGuardian.EmergencyPolicy memory emergency = policy.emergency;
         uint256 members = ICommittee(address(committee)).memberCount();
         requireInRange("signers", emergency.signers, quorum, members);
         requireInRange("operators", emergency.operators, 1, emergency.signers);

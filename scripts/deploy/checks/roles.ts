@@ -20,7 +20,7 @@ export interface CheckInput extends Omit<MarketInput, "market"> {
   readonly revocations?: readonly Step[];
 }
 
-type EventSource = Pick<CheckInput, "rpc" | "fromBlock">;
+export type EventSource = Pick<CheckInput, "rpc" | "fromBlock">;
 
 type Holders = Readonly<Record<string, readonly string[]>>;
 

@@ -420,4 +420,12 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "A takeover changes no policy but for its adapter, and nothing in the protocol. Calm values, limits and spent budgets carry over as they are at that moment, and what was disabled stays disabled.",
     "`takeOver` of each successor",
   ],
+  U3: [
+    "A role that the DAO grants or revokes on a predecessor after its successor's creation is granted or revoked on the successor too. From a predecessor of 0.8.0 or earlier, only revocations carry over.",
+    "`Replaceable.handOver`; `HookSuccessor`: `AdminDismissed`",
+  ],
+  U4: [
+    "One successor is appointed at a time. After its takeover, every call of the predecessor that needs or changes a role reverts, and so does a borrower's opt-in.",
+    "`Replaceable`: `ReplacedBy`",
+  ],
 };

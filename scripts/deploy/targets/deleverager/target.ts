@@ -4,7 +4,8 @@ import { print } from "../../../command-line/terminal.ts";
 import { addressOf, openSteps } from "../../engine/plan.ts";
 import { recordReplacements, recordWithoutMarkets } from "../../engine/record.ts";
 import type { Target } from "../../engine/target.ts";
-import { listAppointments, listCreations, planDeleveragerTakeover } from "../replacement/steps.ts";
+import { listAppointments } from "../replacement/appointments.ts";
+import { listCreations, planDeleveragerTakeover } from "../replacement/steps.ts";
 import { describeReplacement } from "../replacement/words.ts";
 import { openAlone } from "./open.ts";
 import type { AloneDeployment } from "./open.ts";
@@ -40,7 +41,7 @@ export function toDeleveragerTarget(deployment: AloneDeployment): Target {
 /** The admin both appoints the successor and lets it take over. */
 export async function readDeleveragerTarget(file: string, url: string): Promise<Target> {
   const deployment = await openAlone(file, url);
-  const { replacing, folder, admin } = deployment;
+  const { replacing, folder, admin, brake, chain, record } = deployment;
   const target = { ...toDeleveragerTarget(deployment), readAgain: () => readDeleveragerTarget(file, url) };
   if (replacing === null) return target;
 
@@ -48,6 +49,7 @@ export async function readDeleveragerTarget(file: string, url: string): Promise<
   const { description } = describeReplacement(plan, replacement);
   const creations = await openSteps(listCreations(plan, [replacement]));
   const takeover = await planDeleveragerTakeover(plan, replacement);
+  const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0, admin, brake };
   const proposal = {
     executor: admin,
     party: "the admin",
@@ -59,7 +61,7 @@ export async function readDeleveragerTarget(file: string, url: string): Promise<
     ...target,
     kind: "replacement",
     plan,
-    steps: [...creations, ...listAppointments(plan, replacement, admin), takeover],
+    steps: [...creations, ...(await listAppointments(plan, replacement, source)), takeover],
     signers: { [admin]: "its admin" },
     introduce() {
       print(`${description}\n`);

@@ -17,6 +17,8 @@ export interface Replacing extends PlannedDeployment {
 }
 
 const CALL_GAS = 60_000;
+/** Of a takeover, besides its policies. */
+const TAKEOVER_GAS = 400_000;
 const PREPARE_GAS = 600_000;
 /** Of a deleverager's takeover, for each reserve of the pool. */
 const RESERVE_GAS = 130_000;
@@ -41,7 +43,7 @@ export function listCreations(plan: Plan, replacements: readonly Replacement[]):
     );
 
   const ids = ["Successions", ...replacements.flatMap(({ replaced }) => Object.keys(replaced))];
-  return plan.steps.filter(({ title }) => ids.some((id) => title === `Create ${id}`));
+  return plan.steps.filter(({ creates = "" }) => ids.includes(creates));
 }
 
 /** Refuses to go on if a contract other than the planned one has taken over. */
@@ -60,24 +62,6 @@ async function hasTakenOver(
   );
 }
 
-/** These roles let a successor announce itself, and disable its predecessor. It uses them only in `takeOver`. */
-export function listAppointments(plan: Plan, { replaced }: Replacement, admin: string): readonly Step[] {
-  return [...HOOKS, "Deleverager"].flatMap((id) => {
-    const predecessor = replaced[id];
-    if (predecessor === undefined) return [];
-
-    const roles = plan.at("PauseGuardian", predecessor);
-    const successor = findAddress(plan, id);
-
-    return ["SUCCESSOR_ROLE", "DISABLER_ROLE"].map((role) => {
-      const call = callOf(roles, "grantRole", [hashOf(role), successor]);
-      const isDone = (): Promise<boolean> => roles.hasRole(hashOf(role), successor);
-
-      return stepOf(`Grant the old ${id}'s ${role} to the new one`, admin, call, CALL_GAS, isDone);
-    });
-  });
-}
-
 function planTakeover(
   plan: Plan,
   { installer, replaced }: Replacement,
@@ -89,7 +73,7 @@ function planTakeover(
 
   return {
     ...stepOf(`Let the new ${id} take over`, installer, call, gas, () => hasTakenOver(plan, id, predecessor)),
-    reason: `it copies the policies and the state that ${predecessor} has at that moment, and disables that contract`,
+    reason: `it copies the policies, the roles and the state that ${predecessor} has at that moment, and disables that contract`,
   };
 }
 
@@ -97,7 +81,7 @@ export async function planDeleveragerTakeover(plan: Plan, replacement: Replaceme
   const reserves = await listReserves(plan, replacement.replaced["Deleverager"] ?? ZeroAddress);
   const call = callOf(plan.at("SuccessorDeleverager", findAddress(plan, "Deleverager")), "takeOver", []);
 
-  return planTakeover(plan, replacement, "Deleverager", call, 2 * CALL_GAS + RESERVE_GAS * reserves.length);
+  return planTakeover(plan, replacement, "Deleverager", call, TAKEOVER_GAS + RESERVE_GAS * reserves.length);
 }
 
 function listLedgerTakeover(
@@ -205,7 +189,7 @@ async function listHookTakeover(
     ]);
     const policies = await listPolicies(standing, id);
 
-    return planTakeover(plan, replacement, id, call, 2 * CALL_GAS + (POLICY_GAS[id] ?? 0) * policies.length);
+    return planTakeover(plan, replacement, id, call, TAKEOVER_GAS + (POLICY_GAS[id] ?? 0) * policies.length);
   });
 
   const formerAdapters = new Set(hooks.map((id) => findAdapter(standing.breakwater, id)));

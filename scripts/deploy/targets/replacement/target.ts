@@ -12,7 +12,8 @@ import type { Step } from "../../engine/plan.ts";
 import { proposedSteps } from "../../engine/proposal.ts";
 import { recordReplacements } from "../../engine/record.ts";
 import { toPoolTarget } from "../pool/target.ts";
-import { listAppointments, listCreations, listPreparations, listTakeover } from "./steps.ts";
+import { listAppointments } from "./appointments.ts";
+import { listCreations, listPreparations, listTakeover } from "./steps.ts";
 import type { Replacing } from "./steps.ts";
 import { describeReplacement } from "./words.ts";
 import type { Batch } from "../../engine/timelock.ts";
@@ -40,12 +41,13 @@ async function requireReadableState(
 /** What Breakwater's timelock has to do, and the calls of the pool's admin once their successors are appointed. */
 async function listDecisions(deployment: OpenDeployment, replacing: Replacing) {
   const timelock = addressOf(deployment.breakwater.timelock);
+  const source = { ...inputOf(deployment), admin: timelock };
   const batches: Batch[] = [];
   const ofAdmin: Step[] = [];
 
   for (const replacement of replacing.replacements) {
     const { name, title, description } = describeReplacement(replacing.plan, replacement);
-    const appointments = await openSteps(listAppointments(replacing.plan, replacement, timelock));
+    const appointments = await openSteps(await listAppointments(replacing.plan, replacement, source));
     const takeover = await listTakeover(deployment, replacing, replacement);
 
     const isInstaller = replacement.installer === timelock;

@@ -8,7 +8,7 @@ const HOOKS = {
   name: "hooks",
   effect:
     "Breakwater's timelock appoints the new hooks. The old ones guard the pool until its admin moves the roles. Policies, " +
-    "restrictions and spent budgets carry over as they are at that moment. Nodes of release 0.8.0 or later follow by " +
+    "restrictions, spent budgets and dismissals carry over as they are at that moment, and later votes must call the new hooks. Nodes of release 0.8.0 or later follow by " +
     "themselves, so all members must upgrade first. Emergency multisigs must use the new addresses afterwards.",
 };
 

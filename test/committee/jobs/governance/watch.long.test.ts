@@ -7,6 +7,7 @@ import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import type { RunningNode } from "../../../../committee/node/running-node.ts";
 import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
+import { aReleasedGuardian } from "../../../fixtures/aReleasedGuardian.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
@@ -90,6 +91,33 @@ describe("A node without a seat that watches a governor", () => {
     await drainQueue();
     expect(listener.listEvents(drain.id)).to.deep.equal(["proposal.appeared"]);
     expect(wrong.heard).to.have.length(1);
+  });
+
+  it("warns of a vote to disable a guardian of 0.8.0, from its successor's appointment on", async () => {
+    const { former, next, id, appoint, takeOver } = await aReleasedGuardian(connection);
+    await former.grantRole(await former.DISABLER_ROLE(), dao.timelock);
+    const disable = async (hook: Pick<typeof former, "getAddress">) => ({
+      target: await hook.getAddress(),
+      data: former.interface.encodeFunctionData("disable", [id]),
+    });
+    await start();
+
+    const waiting = await dao.propose([await disable(former)], "Disable the guardian.");
+    expect((await listener.hear("proposal.appeared", waiting.id)).text).not.to.contain("no effect");
+
+    await appoint();
+    const data = next.interface.encodeFunctionData("takeOver", [THIEF, THIEF]);
+    await dao.propose([{ target: await next.getAddress(), data }], "Replace the guardian.");
+    const alert = await listener.hear("proposal.outdated", waiting.id);
+    expect(alert).to.include({ isUrgent: true });
+    expect(alert.text).to.contain("is appointed to replace");
+
+    await takeOver();
+    const late = await dao.propose([await disable(former)], "Disable the old guardian.");
+    expect((await listener.hear("proposal.appeared", late.id)).text).to.contain("has replaced");
+
+    const both = await dao.propose([await disable(former), await disable(next)], "Disable both guardians.");
+    expect((await listener.hear("proposal.appeared", both.id)).text).not.to.contain("no effect");
   });
 
   it("says what a drain does, links to its page, and warns again when it is queued and when it is executed", async () => {

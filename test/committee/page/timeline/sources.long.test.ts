@@ -8,6 +8,7 @@ import { VENUS_NETWORK } from "../../../fixtures/adapters/deployVenus.ts";
 import { metaMorphoPauseWorld } from "../../../fixtures/adapters/metaMorphoWorld.ts";
 import { vaultV2PauseWorld } from "../../../fixtures/adapters/vaultV2World.ts";
 import { venusPauseWorld } from "../../../fixtures/adapters/venusWorld.ts";
+import { aReleasedGuardian } from "../../../fixtures/aReleasedGuardian.ts";
 import { DAO_KINDS } from "../../../fixtures/anExistingDao.ts";
 import { deployDeleverager } from "../../../fixtures/deployDeleverager.ts";
 import { deployEmergency } from "../../../fixtures/deployEmergency.ts";
@@ -78,6 +79,27 @@ describe("The timeline's sources", function () {
       by: "guardian",
       txHash: hash,
     });
+  });
+
+  it("tells a takeover as one replacement, and no command to the old guardian as one about the pool", async () => {
+    const connection = await network.create();
+    const { former, next, ids, appoint, takeOver } = await aReleasedGuardian(connection);
+    await former.disable(ids[1]!);
+    await appoint();
+    const { hash } = await takeOver();
+    await former.disable(ids[0]!);
+    await next.disable(ids[0]!);
+
+    const guardian = lowerHex(await next.getAddress());
+    const { entries } = await (await aTimelineReader(connection, { hooks: { guardian } })).read();
+    const [ofNext, ofFormer, takeover] = entries;
+
+    expect(ofNext!.action).to.match(/^Switched off the guardian/);
+    expect(ofFormer!.action).to.match(/^On a contract that has been replaced/);
+    expect(entries.filter(({ txHash }) => txHash === hash)).to.deep.equal([takeover]);
+    expect(takeover!.action).to.equal(
+      `Replaced the guardian by the contract ${guardian}, which has taken over its policies. It stays off for ${takeover!.assets[1]!.name}.`,
+    );
   });
 
   it("lists a keeper's repayment under both of its assets", async () => {

@@ -1,0 +1,71 @@
+// The calls with which a predecessor's admin appoints one successor.
+import { ZeroAddress, zeroPadValue } from "ethers";
+import { eventsOf, hashOf, roleDifferences } from "../../checks/roles.ts";
+import type { EventSource } from "../../checks/roles.ts";
+import { DeployError } from "../../engine/chain.ts";
+import { callOf, stepOf } from "../../engine/plan.ts";
+import type { Plan, Step } from "../../engine/plan.ts";
+import { HOOKS } from "./standing.ts";
+import type { Replacement } from "./standing.ts";
+import { findAddress } from "./steps.ts";
+
+/** They let a successor announce itself, and disable its predecessor. It uses them only in `takeOver`. */
+const ROLES = ["SUCCESSOR_ROLE", "DISABLER_ROLE"];
+const ROLE_GAS = 150_000;
+
+interface Appointing extends EventSource {
+  readonly admin: string;
+  readonly brake?: string | undefined;
+}
+
+/** A successor follows only the dismissals after its creation, so it would give the role back. */
+async function refuseDismissedBrake(plan: Plan, id: string, predecessor: string, source: Appointing) {
+  const { brake = ZeroAddress } = source;
+  if ((await plan.provider.getCode(findAddress(plan, id))) !== "0x") return;
+
+  const logs = await eventsOf(source, predecessor, "RoleRevoked(bytes32,address,address)");
+  const wasRevoked = logs.some(({ topics }) => topics[2] === zeroPadValue(brake, 32));
+  if (wasRevoked && !(await plan.at("PauseGuardian", predecessor).hasRole(hashOf("DISABLER_ROLE"), brake)))
+    throw new DeployError(
+      `The brake ${brake} was dismissed from the ${id}, and a successor would give it the role back: name another brake or none, or grant it the role again before the replacement.`,
+    );
+}
+
+/** Any other successor loses its appointment first, because a predecessor of 0.8.0 or earlier would keep both. */
+export async function listAppointments(
+  plan: Plan,
+  { replaced }: Replacement,
+  source: Appointing,
+): Promise<readonly Step[]> {
+  const steps: Step[] = [];
+
+  for (const id of [...HOOKS, "Deleverager"]) {
+    const predecessor = replaced[id];
+    if (predecessor === undefined) continue;
+
+    await refuseDismissedBrake(plan, id, predecessor, source);
+
+    const roles = plan.at("Committee", predecessor);
+    const successor = findAddress(plan, id);
+    const rivals = (await roleDifferences(source, roles, {})).filter(
+      ({ role, holder }) => role === hashOf("SUCCESSOR_ROLE") && holder !== successor,
+    );
+
+    const toStep = (role: string, holder: string): Step => {
+      const isGrant = holder === successor;
+      const title = isGrant
+        ? `Grant the old ${id}'s ${role} to the new one`
+        : `Take the old ${id}'s ${role} from the outdated successor ${holder}`;
+      const call = callOf(roles, isGrant ? "grantRole" : "revokeRole", [hashOf(role), holder]);
+      const isDone = async (): Promise<boolean> => (await roles.hasRole(hashOf(role), holder)) === isGrant;
+
+      return stepOf(title, source.admin, call, ROLE_GAS, isDone);
+    };
+
+    // A rival is found by its SUCCESSOR_ROLE, so an interrupted run must not have taken only that.
+    steps.push(...rivals.flatMap(({ holder }) => ROLES.toReversed().map((role) => toStep(role, holder))));
+    steps.push(...ROLES.map((role) => toStep(role, successor)));
+  }
+
+  return steps;
+}
