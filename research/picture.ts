@@ -1,4 +1,4 @@
-import { FAINT, line, svg, text } from "../scripts/command-line/svg.ts";
+import { FAINT, line, svg, text } from "../scripts/report/svg.ts";
 
 /** A line, or points, on two numeric axes. */
 export interface Curve {

@@ -1,7 +1,7 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { whole } from "../committee/lib/command-line/values.ts";
 import { runCommand } from "./command-line/run.ts";
-import { checkPorts } from "./dev/ports.ts";
+import { checkPorts } from "./local-chain/ports.ts";
 import { FORK_OPTIONS, readForkOptions } from "./fork/options.ts";
 import { compileFor } from "./command-line/compile-for.ts";
 
@@ -27,8 +27,8 @@ await runCommand(command, () => ({
   main: async ({ fork, ...ports }) => {
     await checkPorts(ports);
     if (fork !== null) {
-      compileFor("scripts/fork/dev-main.ts", "scripts/deploy/commands/deploy.ts");
-      await (await import("./fork/dev-main.ts")).main(fork, ports);
+      compileFor("scripts/dev/fork-main.ts", "scripts/deploy/commands/deploy.ts");
+      await (await import("./dev/fork-main.ts")).main(fork, ports);
     }
 
     compileFor(

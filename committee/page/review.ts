@@ -72,7 +72,8 @@ export async function examineProposal(
     const addresses = cancellers.map(({ address }) => address);
     const terms = await readGovernor(governor, block, at, addresses, kind);
     const appointees = listAppointees(history.proposals);
-    const live = (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
+    const live =
+      (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
     return judge({ ...live, ...doubt, token: votesAt }, snapshot, terms.bands, degraded);

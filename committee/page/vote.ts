@@ -88,7 +88,15 @@ export type Governor = Awaited<ReturnType<typeof readGovernor>>;
 export async function readVote(
   vote: VoteState,
   snapshot: ProposalSnapshot,
-  { kind, times, timelock, cancellers, bands, counting, appointees }: Governor & { readonly appointees?: readonly Hex[] },
+  {
+    kind,
+    times,
+    timelock,
+    cancellers,
+    bands,
+    counting,
+    appointees,
+  }: Governor & { readonly appointees?: readonly Hex[] },
   at: PinnedReader,
   oracle?: Hex,
   calls: ProposalCalls = listCalls(snapshot),

@@ -66,7 +66,8 @@ abstract contract HookSuccessor is Replaceable, Successor {
         ];
 
         for (uint256 i = 0; i < roles.length; ++i) {
-            if (_holdsOnPredecessor(roles[i], account)) _sharedRoles[_sharedRoleCount++] = RoleChange(roles[i], account);
+            if (_holdsOnPredecessor(roles[i], account))
+                _sharedRoles[_sharedRoleCount++] = RoleChange(roles[i], account);
         }
     }
 }

@@ -86,7 +86,9 @@ contract SuccessorGuardian is PauseGuardian, HookSuccessor {
     }
 
     /// @dev All but `heardAt`.
-    function _readFormerState(MarketId marketId) private view returns (BreachLadder.State memory state, uint256 raisesLeft) {
+    function _readFormerState(
+        MarketId marketId
+    ) private view returns (BreachLadder.State memory state, uint256 raisesLeft) {
         PauseGuardian former = PauseGuardian(predecessor);
         (bool enabled, uint64 lastRound, uint8[4] memory counts, bool[4] memory spent, uint8 left) = former.stateOf(
             marketId

@@ -1,4 +1,4 @@
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { needFile } from "../../scripts/market-data/file.ts";
 import { DAY_HOURS, HOUR_S } from "../../scripts/market-data/hours.ts";
 import { readRows } from "../../scripts/market-data/table.ts";

@@ -24,7 +24,7 @@ import { reportOf, writePage } from "./report/page.ts";
 import { replayReport, writeReplayPage } from "./report/replay-page.ts";
 import { judgeWaits, waitsOf, waitsReport } from "./waits.ts";
 import { HISTORY_SYMBOL } from "./window.ts";
-import { writeReport } from "../../scripts/command-line/report.ts";
+import { writeReport } from "../../scripts/report/markdown.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { distinct, readExamples } from "../bands/examples.ts";

@@ -7,7 +7,7 @@ import { readBook } from "../../scripts/assess/book.ts";
 import { assessCommand } from "../../scripts/assess/command.ts";
 import { run } from "../../scripts/assess/main.ts";
 import type { Subject } from "../../scripts/assess/subject.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { needFile } from "../../scripts/market-data/file.ts";
 import { readRows } from "../../scripts/market-data/table.ts";
 import { change, percent, usd } from "../../scripts/evaluation/cells.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import type { DeploymentParameters } from "../../scripts/deploy/parameters.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { changeWithin, percent, usd } from "../../scripts/evaluation/cells.ts";

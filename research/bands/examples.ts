@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import type { ScoreRange } from "../../committee/jobs/deleverager/terms.ts";
-import { familyOf } from "../../scripts/assess/symbols.ts";
+import { familyOf } from "../../scripts/market-data/symbols.ts";
 import { liquidationBufferBps } from "../../scripts/deploy/targets/pool/markets.ts";
 import { parametersSchema } from "../../scripts/deploy/parameters.ts";
 import { bps, guardianSchema, stewardSchema } from "../../scripts/deploy/schemas/policies.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { format, resolveConfig } from "prettier";
 import { scoreReachedIn } from "../../scripts/assess/draft/bands.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { readParameters } from "../../scripts/deploy/parameters.ts";
 import { allCrises } from "../backtest/crises.ts";
 import { HISTORY_SYMBOL } from "../backtest/window.ts";

@@ -1,4 +1,4 @@
-import { code, table } from "../../scripts/command-line/report.ts";
+import { code, table } from "../../scripts/report/markdown.ts";
 import { DASH, changeWithin, num, percent } from "../../scripts/evaluation/cells.ts";
 import { EvaluationError } from "../../scripts/evaluation/errors.ts";
 import type { Sample } from "../../scripts/evaluation/sample.ts";

@@ -1,5 +1,5 @@
 import { HORIZONS } from "../../committee/scoring/calibration/horizons.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { percent } from "../../scripts/evaluation/cells.ts";
 import { mean } from "../../scripts/evaluation/metrics/probability.ts";
 import type { ModelDrift } from "./study.ts";

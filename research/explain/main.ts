@@ -1,5 +1,5 @@
 import { GROUPS } from "../../committee/scoring/explain/explain.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { weightedMedian } from "../../committee/consensus/quorum/aggregate.ts";
 import { readManifest } from "../../committee/scoring/inference/manifest.ts";
 import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { arithmeticDriver, monitorDriver, POLICY, stepsUnder } from "./drivers.ts";
 import { PIPS } from "./pool.ts";
 import { replay } from "./replay.ts";

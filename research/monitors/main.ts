@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadMonitor } from "./manifest.ts";
-import { writeReport } from "../../scripts/command-line/report.ts";
+import { writeReport } from "../../scripts/report/markdown.ts";
 import { ResearchError } from "../errors.ts";
 import { evaluate, shippedThresholds } from "./evaluation.ts";
 import type { AlarmThresholds, MonitorReport } from "./evaluation.ts";

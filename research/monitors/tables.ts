@@ -1,4 +1,4 @@
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { changeWithin } from "../../scripts/evaluation/cells.ts";
 import { INCIDENT_RULES } from "./incidents.ts";
 import type { AlarmReport, Detection } from "./alarms.ts";

@@ -1,5 +1,5 @@
 import { EXAMPLE_BANDS, scoreProposal } from "../../committee/proposals/score.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { percent } from "../../scripts/evaluation/cells.ts";
 import { THRESHOLDS } from "./judge/attacks.ts";
 import { clopperPearson } from "./judge/leave-out.ts";

@@ -1,7 +1,7 @@
 // Real calls with their real votes, scored at the moments when a gate would have fixed their classes.
 import { classOf, scoreProposal } from "../../committee/proposals/score.ts";
 import type { ProposalSnapshot, ProposalVote } from "../../committee/proposals/snapshot.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { percent } from "../../scripts/evaluation/cells.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import type { BenignProposal } from "./benign.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { percent } from "../../scripts/evaluation/cells.ts";
 import type { Alarms } from "./judge/leave-out.ts";
 import type { ProposalsResult, ViewResult } from "./evaluation.ts";

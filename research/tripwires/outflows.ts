@@ -1,7 +1,7 @@
 import { isDraining, measureOutflow, OUTFLOW_LIMITS } from "../../committee/jobs/tripwires/outflow/rule.ts";
 import type { Balances, OutflowLimits } from "../../committee/jobs/tripwires/outflow/rule.ts";
 import { THRESHOLDS } from "../../committee/jobs/tripwires/rules.ts";
-import { table } from "../../scripts/command-line/report.ts";
+import { table } from "../../scripts/report/markdown.ts";
 import { readCloses } from "../../scripts/market-data/closes.ts";
 import { HOUR_S } from "../../scripts/market-data/hours.ts";
 import { num, percent } from "../../scripts/evaluation/cells.ts";

@@ -14,7 +14,7 @@ import { isDisputed } from "./subject.ts";
 import type { Subject } from "./subject.ts";
 import type { Assessment, Case } from "./types.ts";
 import { verdictOf } from "./verdict.ts";
-import { listed, usd } from "./words.ts";
+import { listed, usd } from "../report/words.ts";
 
 export { UNKNOWN_DEPTHS_USD };
 

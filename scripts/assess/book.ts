@@ -14,10 +14,11 @@ import type { Entry, Group } from "./book/rows.ts";
 import { survey } from "./book/survey.ts";
 import { protocolOf } from "./book/venues.ts";
 import type { AssessOptions } from "./command.ts";
-import { AssessError, compare, inOrder } from "./subject.ts";
+import { compare, inOrder } from "./subject.ts";
+import { AssessError } from "../live-pool/errors.ts";
 import type { Asset, Subject } from "./subject.ts";
-import { linkOf, seriesOf } from "./symbols.ts";
-import { listed } from "./words.ts";
+import { linkOf, seriesOf } from "../market-data/symbols.ts";
+import { listed } from "../report/words.ts";
 
 /** Between the sentences in the column `pool_flags`. */
 export const FLAG_SEPARATOR = " | ";

@@ -1,9 +1,9 @@
 import { percent } from "../../committee/lib/words.ts";
-import { FAINT, line, svg, text } from "../command-line/svg.ts";
+import { FAINT, line, svg, text } from "../report/svg.ts";
 import { printable } from "../command-line/terminal.ts";
 import type { Assessment, Case } from "./types.ts";
 import { sameFallIn } from "./verdict.ts";
-import { usd } from "./words.ts";
+import { usd } from "../report/words.ts";
 
 /** As wide as a phone, so that its letters keep their size there. */
 const WIDTH = 320;

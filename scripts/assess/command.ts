@@ -1,35 +1,11 @@
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
 import { ADDRESS, FILE, FOLDER, HOUR, oneOf, text, whole } from "../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../committee/lib/command-line/values.ts";
-import { URL_OF_ENDPOINT } from "../deploy/commands/options.ts";
+import { FEED, SECOND, URL_OF_ENDPOINT, setting } from "../command-line/values.ts";
 import { MomentReader } from "../market-data/cells.ts";
 import { HOUR_S } from "../market-data/hours.ts";
 import { MEANINGS } from "./book/meanings.ts";
 import type { Chosen } from "./book/meanings.ts";
-
-/** What an option says of one asset, or of all where it names none. */
-export interface Setting<Value> {
-  readonly asset: string | undefined;
-  readonly value: Value;
-}
-
-/** `ASSET=VALUE`. If the name has the asset in brackets, the value may stand alone. */
-function setting<Value>(
-  name: string,
-  expected: string,
-  parse: (words: string) => Value | undefined,
-): ValueKind<Setting<Value>> {
-  return {
-    name,
-    expected,
-    parse: (words) => {
-      const [, asset, rest = ""] = /^(?:(.+)=)?([^=]*)$/s.exec(words) ?? [];
-      const value = parse(rest.trim());
-      if (value === undefined || (asset === undefined && !name.startsWith("["))) return undefined;
-      return { asset: asset?.trim(), value };
-    },
-  };
-}
 
 const SUFFIXES: Readonly<Record<string, number>> = { "": 1, k: 1e3, m: 1e6, bn: 1e9 };
 
@@ -58,16 +34,6 @@ const FOLLOWS = setting(
   "ASSET=SERIES",
   "such as xETH=ETH or xUSD=dollar",
   text("", "", /^[a-z\d]{1,12}$/i).parse,
-);
-export const FEED = setting(
-  "SERIES=ADDRESS",
-  "a series and its feed in USD, such as ETH=0x5f4e...",
-  ADDRESS.parse,
-);
-export const SECOND = setting(
-  "ASSET=ADDRESS",
-  "an asset and a feed or a DEX pool, such as WETH=0x88e6...",
-  ADDRESS.parse,
 );
 
 /** Gives basis points. A number up to 1 could be a fraction, and one above 100 could be basis points, so both are refused. */

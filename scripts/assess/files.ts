@@ -9,7 +9,7 @@ import { HOUR_S } from "../market-data/hours.ts";
 import { FLAG_SEPARATOR } from "./book.ts";
 import type { AssessOptions } from "./command.ts";
 import type { Prices } from "./prices.ts";
-import { AssessError } from "./subject.ts";
+import { AssessError } from "../live-pool/errors.ts";
 import type { Subject } from "./subject.ts";
 
 /** Refuses, before any work is done, to write where something would be lost. */

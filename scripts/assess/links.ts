@@ -1,11 +1,13 @@
 import { trueOf } from "../../committee/lib/words.ts";
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
-import type { AssessOptions, Setting } from "./command.ts";
+import type { AssessOptions } from "./command.ts";
+import type { Setting } from "../command-line/values.ts";
 import type { Prices } from "./prices.ts";
-import { AssessError, isCalled } from "./subject.ts";
+import { isCalled } from "./subject.ts";
+import { AssessError } from "../live-pool/errors.ts";
 import type { Asset, Subject } from "./subject.ts";
-import { familyOf, seriesOf } from "./symbols.ts";
-import { listed } from "./words.ts";
+import { familyOf, seriesOf } from "../market-data/symbols.ts";
+import { listed } from "../report/words.ts";
 
 type Settings = Pick<AssessOptions, "depth" | "shock" | "oracle" | "follows">;
 

@@ -12,11 +12,10 @@ import { formatHour, HOUR_S } from "../market-data/hours.ts";
 import { MARKET_ASSETS } from "../market-data/panel.ts";
 import { reconstruct } from "../simulation/reconstruct.ts";
 import { loadScenario } from "../simulation/scenario.ts";
-import { AssessError } from "./subject.ts";
-import { moment } from "./words.ts";
+import { AssessError } from "../live-pool/errors.ts";
+import { moment } from "../report/words.ts";
+import { HISTORY_HOURS } from "../live-pool/history.ts";
 
-/** As many as a node keeps. */
-export const HISTORY_HOURS = 1_100;
 /** The longest window that a model may read. */
 const LONGEST = { steps: 10, strideHours: 24 };
 const NEEDED_DAYS = Math.ceil((WARMUP_HOURS + MAX_SPAN_HOURS) / 24);

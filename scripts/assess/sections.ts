@@ -1,20 +1,17 @@
 import { percent, sentence, trueOf } from "../../committee/lib/words.ts";
 import { duration } from "../command-line/terminal.ts";
+import type { TextSection } from "../report/text.ts";
 import { UNKNOWN_DEPTHS_USD } from "./assessment.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
 import { isDisputed } from "./subject.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
 import { chance, fallInWords, sameFallIn } from "./verdict.ts";
-import { count, listed, moment, several, share, tokens, usd } from "./words.ts";
+import { count, listed, moment, several, share, tokens, usd } from "../report/words.ts";
 
-/** One part of a report, for the terminal and the page alike. Its texts may hold anybody's names. */
-export interface Section {
+/** One part of a report, for the terminal and the page alike. */
+export interface Section extends TextSection {
   readonly id:
     "flags" | "tripwires" | "score" | "collaterals" | "falls" | "loans" | "caps" | "assets" | "assumptions";
-  readonly title: string;
-  readonly lead?: string;
-  readonly points?: readonly string[];
-  readonly table?: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
 }
 
 /** One line that says what was assessed. */

@@ -1,22 +1,8 @@
-import { BreakwaterError } from "../../committee/lib/errors.ts";
 import type { CallRules } from "../../committee/pool/liquidators.ts";
 import type { Loan } from "../../committee/pool/loan.ts";
 import type { PoolAsset } from "../../committee/scoring/scores/pool/types.ts";
-import type { Tripwires } from "./types.ts";
-
-/** What was asked cannot be assessed; the message says what, where, and the way out. */
-export class AssessError extends BreakwaterError<"CANNOT_ASSESS"> {
-  constructor(message: string, cause?: unknown) {
-    super("CANNOT_ASSESS", message, {}, cause);
-  }
-}
-
-/** How an asset's price moves, and how that is known. */
-export interface Link extends Pick<PoolAsset, "follows"> {
-  readonly pricedBy?: PoolAsset["pricedBy"] | undefined;
-  /** "symbol": a table knows it. "guess": its name only looks like it. */
-  readonly knownBy: "symbol" | "guess" | "oracle" | "book" | "option";
-}
+import type { Link } from "../market-data/symbols.ts";
+import type { Tripwires } from "../live-pool/tripwires.ts";
 
 export interface Asset extends Link, Pick<PoolAsset, "name" | "hasPrice"> {
   readonly address?: string | undefined;

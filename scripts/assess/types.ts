@@ -1,4 +1,5 @@
 import type { Coverage, Fall, Range } from "../../committee/scoring/scores/pool/types.ts";
+import type { Tripwires } from "../live-pool/tripwires.ts";
 
 /** What the committee makes of its members' scores, as the oracle's contract does. Null where nothing was judged. */
 export interface Score {
@@ -50,18 +51,6 @@ export interface Case extends Outlook {
   readonly collaterals: readonly Collateral[];
   readonly falls: readonly Fall[];
   readonly loansThatMatter: readonly NamedLoan[];
-}
-
-/** What the tripwires' rules say of a pool on a chain, at one block. */
-export interface Tripwires {
-  readonly block: number;
-  /** How much of the time before it could be read. */
-  readonly pastSeconds: number;
-  /** Null where the pool could not be read. */
-  readonly trips:
-    readonly { readonly asset: string; readonly rule: string; readonly evidence: string }[] | null;
-  readonly withoutSecondPrice: readonly string[];
-  readonly faults: readonly string[];
 }
 
 /** What `--json` prints of one pool. The fields of `Case` are those of the worst case. */

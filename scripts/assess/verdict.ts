@@ -3,7 +3,7 @@ import { PATHS } from "../../committee/scoring/scores/pool/paths.ts";
 import type { Fall } from "../../committee/scoring/scores/pool/types.ts";
 import { isDisputed } from "./subject.ts";
 import type { Assessment, Case } from "./types.ts";
-import { listed, several, share, usd } from "./words.ts";
+import { listed, several, share, usd } from "../report/words.ts";
 
 /** Below this share of judged debt the verdict begins with what is missing. */
 const MOSTLY = 0.95;

@@ -1,6 +1,5 @@
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
 import { FOLDER, HOUR, text, whole } from "../../committee/lib/command-line/values.ts";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { STORIES } from "./incident/stories.ts";
 
 const DEFAULT_SCENARIO = "black-thursday";
@@ -64,23 +63,6 @@ Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folde
     return { scenario: scenario ?? DEFAULT_SCENARIO, data: window, killAt, ...rest };
   },
 });
-
-/** What the exit code of `npm start` says. */
-export const EXIT = {
-  ok: 0,
-  failed: 1,
-  usage: 2,
-  badInput: 3,
-  environment: 4,
-  interrupted: 130,
-} as const;
-
-/** A failure whose message is one sentence for the person who ran the command: what, where, how to mend it. */
-export class DemoError extends BreakwaterError<keyof typeof EXIT> {
-  get exitCode(): number {
-    return EXIT[this.code];
-  }
-}
 
 /** What a person asked for. */
 export type DemoOptions = ReturnType<typeof startCommand.read>;

@@ -15,11 +15,12 @@ import { loadScenario, scenarioNames, scenarioNear } from "../simulation/scenari
 import type { Scenario as Embedded } from "../simulation/scenario.ts";
 import { createStage } from "../simulation/stage.ts";
 import type { Stage as People, StageHour } from "../simulation/stage.ts";
-import { DemoError, GOVERNANCE } from "./arguments.ts";
+import { GOVERNANCE } from "./arguments.ts";
+import { DemoError } from "../local-chain/errors.ts";
 import type { DemoOptions } from "./arguments.ts";
 import { AavePool } from "./crisis/aave-pool.ts";
 import { writeAddresses } from "./crisis/addresses.ts";
-import { Exchange } from "./crisis/exchange.ts";
+import { Exchange } from "../local-chain/exchange.ts";
 import { createHookCaller } from "./crisis/hooks.ts";
 import { KeeperTurns } from "./crisis/keeper.ts";
 import { createLoanReader } from "./crisis/loans.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
 import { gunzipSync } from "node:zlib";
 import { messageOf } from "../../committee/lib/errors.ts";
-import { DemoError } from "./arguments.ts";
+import { DemoError } from "../local-chain/errors.ts";
 import type { Line } from "./recording.ts";
 
 /** The page of one run: live as its lines come, a recording once they end. */

@@ -1,9 +1,9 @@
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Resvg } from "@resvg/resvg-js";
-import { FAINT, line, svg, text } from "../command-line/svg.ts";
+import { FAINT, line, svg, text } from "../report/svg.ts";
 import { HOUR_S, speakTime } from "../market-data/hours.ts";
-import { writeFile } from "./run-folder.ts";
+import { writeFile } from "../local-chain/run-folder.ts";
 
 /** Panels above each other on one axis of time. */
 export interface Picture {

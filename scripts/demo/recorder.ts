@@ -1,7 +1,7 @@
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Common, Hour, Line, RunLine } from "./recording.ts";
-import { writeFile } from "./run-folder.ts";
+import { writeFile } from "../local-chain/run-folder.ts";
 import { DETAILS_FILE, createScreen, wrapped } from "./screen.ts";
 import type { Teller } from "./screen.ts";
 import { describeProgress } from "./terminal.ts";

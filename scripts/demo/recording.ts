@@ -1,6 +1,6 @@
 import type { BorrowerState } from "../../committee/page/borrower/types.ts";
-import type { MarketScore } from "../../committee/consensus/report/scores.ts";
 import type { Collateral, Prices } from "../simulation/price-path.ts";
+import type { MarketHour } from "../local-chain/round.ts";
 
 /**
  * A run, line by line, as plain JSON: screen, picture and page are drawn from it. Times are unix seconds, ratios and
@@ -100,26 +100,9 @@ export interface Hour {
   readonly alive: number;
 }
 
-/** One scored market in one round. */
-export interface MarketHour {
-  readonly votes: readonly Vote[];
-  readonly scoreBps: number;
-  readonly spreadBps: number;
-  readonly contributors: number;
-  readonly status: "unknown" | "stale" | "degraded" | "fresh";
-  readonly ltvBps: number;
-  /** 0 nothing, 1 borrowing off, 2 LTV 0, 3 frozen, 4 paused. */
-  readonly rung: number;
-}
-
 /** Whether a score counts: a stale one says nothing about now. */
 export const isHeard = ({ status }: Pick<MarketHour, "status">): boolean =>
   status === "fresh" || status === "degraded";
-
-/** What one member said of one market. */
-export interface Vote extends MarketScore {
-  readonly member: number;
-}
 
 /** What every result has. */
 export interface Common extends Pick<RunLine, "scenario" | "source" | "notes"> {

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { faultsOf } from "../../committee/lib/schema.ts";
 import { MOST_PERCENT } from "./panel-types.ts";
 import type { PanelAction } from "./panel-types.ts";
-import { DevError } from "./ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 
 const error = `must be a number from -${MOST_PERCENT} to ${MOST_PERCENT}`;
 const percent = z.number({ error }).min(-MOST_PERCENT, error).max(MOST_PERCENT, error);

@@ -13,7 +13,7 @@ import { awaitFollowUp, awaitKeeping } from "./ledger.ts";
 import { restartNode } from "./nodes.ts";
 import type { RunningNode } from "./nodes.ts";
 import type { PanelNews, PanelState } from "./panel-types.ts";
-import { DevError } from "./ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 import { listLinked } from "./prices.ts";
 import type { OutsideMarket } from "./prices.ts";
 import { DAY_S, chooseStage, describeArrival } from "./stages.ts";

@@ -3,7 +3,6 @@ import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { parseUnits } from "ethers";
-import type { HDNodeWallet } from "ethers";
 import { messageOf } from "../../committee/lib/errors.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
 import { readGovernanceParameters } from "../deploy/schemas/governance.ts";
@@ -11,8 +10,9 @@ import { rateEveryRound } from "../deploy/schemas/ledger.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
 import { openDeployment } from "../deploy/targets/pool/open.ts";
 import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
+import { writeKey } from "../local-chain/members.ts";
 import { FOUNDER, MARKET_MAKER } from "./accounts.ts";
-import { DevError } from "./ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 
 // All paths are relative to the run's folder, which is the working directory.
 
@@ -57,14 +57,6 @@ export interface Site {
   readonly chain: LocalChain;
   /** Fires at Ctrl-C. */
   readonly signal: AbortSignal;
-}
-
-/** Writes an account's key into a file, and returns the key's URI. */
-export function writeKey(name: string, { privateKey }: HDNodeWallet): string {
-  const file = resolve(`${name}.key`);
-  writeFileSync(file, `${privateKey}\n`, { mode: 0o600 });
-
-  return `file://${file}`;
 }
 
 /** Runs one of the commands that users deploy with. What it prints goes to the log. */

@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { MEMBER_FILE } from "../../committee/commands/keys.ts";
 import { configure } from "../../committee/commands/setup.ts";
 import { loadConfig } from "../../committee/config.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -8,11 +7,20 @@ import { readJsonFile } from "../../committee/lib/json-file.ts";
 import { candidateNames } from "../../committee/scoring/inference/manifest.ts";
 import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
-import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startNode } from "../local-chain/members.ts";
+import {
+  PLAIN_KEYS,
+  STALL_MS,
+  makeMembers,
+  memberFileOf,
+  readModels,
+  startNode,
+  writeKey,
+} from "../local-chain/members.ts";
 import type { Member } from "../local-chain/members.ts";
 import { KEEPER } from "./accounts.ts";
-import { RECORD_FILE, writeKey } from "./deployment.ts";
-import { DevError, HOST } from "./ports.ts";
+import { RECORD_FILE } from "./deployment.ts";
+import { HOST } from "../local-chain/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 
 const MEMBERS = 4;
 const START_MS = 60_000;
@@ -32,8 +40,6 @@ interface Sections {
   readonly deleverager: object;
   readonly pools: readonly { readonly assets: Readonly<Record<string, object>> }[];
 }
-
-export const memberFileOf = ({ name }: Pick<Member, "name">): string => join(name, "keys", MEMBER_FILE);
 
 /** Makes each node's keys and its member.json. The keys are not encrypted, which would take a quarter of the start. */
 export async function createMembers(): Promise<readonly Member[]> {

@@ -1,6 +1,6 @@
 import type { BrowserProvider } from "ethers";
 import { MULTICALL } from "../../committee/chain/multicall.ts";
-import { Exchange } from "../demo/crisis/exchange.ts";
+import { Exchange } from "../local-chain/exchange.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
 import { addressOf, senderOf } from "../deploy/engine/plan.ts";
 import type { Sender } from "../deploy/engine/plan.ts";

@@ -8,7 +8,7 @@ import { bundleSources, readPacked } from "../../committee/page/bundle.ts";
 import type { Files } from "../../committee/page/bundle.ts";
 import { VISITOR } from "./accounts.ts";
 import type { Controls } from "./controls.ts";
-import { HOST } from "./ports.ts";
+import { HOST } from "../local-chain/ports.ts";
 
 export interface ServerInput {
   readonly port: number;

@@ -2,7 +2,7 @@ import { isError } from "ethers";
 import type { TransactionRequest } from "ethers";
 import { addressOf } from "../deploy/engine/plan.ts";
 import type { Contracts } from "./dao.ts";
-import { DevError } from "./ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 import { readVotes } from "./votes.ts";
 import type { Vote } from "./votes.ts";
 

@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { messageOf } from "../../committee/lib/errors.ts";
-import { DevError } from "../dev/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 
 export type Cache = ReturnType<typeof openCache>;
 

@@ -14,7 +14,7 @@ import { tokenAbi } from "../../committee/lib/token.ts";
 import { openChain } from "../command-line/chain.ts";
 import { skipStackTraces, startChain } from "../local-chain/chain.ts";
 import { serveRpc } from "../local-chain/rpc.ts";
-import { DevError } from "../dev/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 import type { Source } from "./source.ts";
 import { createViews } from "./views.ts";
 

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { DevError } from "../dev/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 
 const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
 

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { messageOf } from "../../committee/lib/errors.ts";
-import { DevError } from "../dev/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 
 /** The operating system frees the lock when this process ends, however it ends. */
 export function claimFolder(folder: string): void {

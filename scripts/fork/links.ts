@@ -2,9 +2,9 @@
 // price divided by that of its quote. A coin that is known only by a rate moves with that rate's quote.
 import type { Hex } from "../../committee/lib/hex.ts";
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
-import { seriesBehind } from "../assess/chain/history.ts";
-import type { Leg } from "../assess/chain/oracles.ts";
-import { familyOf } from "../assess/symbols.ts";
+import { seriesBehind } from "../live-pool/history.ts";
+import type { Leg } from "../live-pool/oracles.ts";
+import { familyOf } from "../market-data/symbols.ts";
 
 export interface Feed {
   readonly address: Hex;

@@ -5,9 +5,9 @@ import { poolSchema } from "../../committee/config/sections.ts";
 import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { PoolBook } from "../../committee/pool/reader.ts";
 import { openSqliteStore } from "../../committee/store/sqlite.ts";
-import { findFirstBlock } from "../assess/chain/first-block.ts";
-import { readListings, requirePool } from "../assess/chain/protocol.ts";
-import { createTeller } from "../assess/chain/search.ts";
+import { findFirstBlock } from "../live-pool/first-block.ts";
+import { readListings, requirePool } from "../live-pool/protocol.ts";
+import { createTeller } from "../live-pool/search.ts";
 import type { Fork } from "./chain.ts";
 
 export type ForkPool = NonNullable<Awaited<ReturnType<typeof openPool>>>;

@@ -1,6 +1,6 @@
 // The world outside a forked pool: what each asset costs, and the feeds that report it.
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
-import { familyOf } from "../assess/symbols.ts";
+import { familyOf } from "../market-data/symbols.ts";
 import { DAY_HOURS, HOUR_S } from "../market-data/hours.ts";
 import type { Fork } from "./chain.ts";
 import { encodePush, sendPushes } from "./feeds.ts";

@@ -5,11 +5,18 @@ import { setTimeout as delay } from "node:timers/promises";
 import { configure } from "../../committee/commands/setup.ts";
 import type { TripwiresState } from "../../committee/jobs/tripwires/types.ts";
 import { SHARING_CORES } from "../local-chain/committee.ts";
-import { PLAIN_KEYS, STALL_MS, makeMembers, readModels, startTogether } from "../local-chain/members.ts";
+import {
+  PLAIN_KEYS,
+  STALL_MS,
+  makeMembers,
+  memberFileOf,
+  readModels,
+  startTogether,
+  writeKey,
+} from "../local-chain/members.ts";
 import type { Member } from "../local-chain/members.ts";
-import { writeKey } from "../dev/deployment.ts";
-import { memberFileOf } from "../dev/nodes.ts";
-import { DevError, HOST } from "../dev/ports.ts";
+import { HOST } from "../local-chain/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 import type { Fork } from "./chain.ts";
 
 /** The waits for other members end as soon as all have spoken. A first round reads the source, which may take minutes. */

@@ -2,9 +2,8 @@
 import { UsageError } from "../../committee/lib/command-line/command.ts";
 import { ADDRESS, FILE, whole } from "../../committee/lib/command-line/values.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { FEED, SECOND } from "../assess/command.ts";
-import type { Setting } from "../assess/command.ts";
-import { URL_OF_ENDPOINT } from "../deploy/commands/options.ts";
+import { FEED, SECOND, URL_OF_ENDPOINT } from "../command-line/values.ts";
+import type { Setting } from "../command-line/values.ts";
 
 export const FORK_OPTIONS = {
   fork: { value: URL_OF_ENDPOINT, about: "the endpoint of the chain to fork; it is only read" },

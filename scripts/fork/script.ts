@@ -6,7 +6,7 @@ import { modelNames } from "../../committee/scoring/inference/manifest.ts";
 import { serveRpc } from "../local-chain/rpc.ts";
 import { REHEARSAL_ID, REHEARSAL_VARIABLE } from "../deploy/targets/own-lender/rehearsal.ts";
 import type { DeployedNews, JoinRequest } from "../deploy/targets/own-lender/rehearsal.ts";
-import { DevError } from "../dev/ports.ts";
+import { DevError } from "../local-chain/errors.ts";
 import type { Fork } from "./chain.ts";
 import { runBreakwater, runNode } from "./commands.ts";
 import { giveDeployer } from "./deployment.ts";

@@ -1,4 +1,4 @@
-import { FAINT, line, svg, text } from "../command-line/svg.ts";
+import { FAINT, line, svg, text } from "../report/svg.ts";
 import type { Measures } from "./measure.ts";
 
 /** As wide as a phone, so that its letters keep their size there. */

@@ -1,9 +1,9 @@
 // The card as one page that needs no other file, runs no script and asks no host.
-import { STYLE, element, tableOf } from "../assess/html.ts";
+import { STYLE, element, tableOf } from "../report/html.ts";
 import { changeWithin, num, percent } from "../evaluation/cells.ts";
 import { describeBrier } from "../evaluation/compare.ts";
-import { CARD_KIND } from "./card.ts";
-import type { Card } from "./card.ts";
+import { CARD_KIND } from "../evaluation/card.ts";
+import type { Card } from "../evaluation/card.ts";
 import { drawCalibration, drawMonths } from "./charts.ts";
 import type { Chances, Comparison, Measures, Slice } from "./measure.ts";
 

@@ -15,15 +15,15 @@ import type { Forecaster } from "../evaluation/forecast/manifest.ts";
 import type { Sample } from "../evaluation/sample.ts";
 import { readEveryClose } from "../market-data/closes.ts";
 import type { MarketCloses } from "../market-data/closes.ts";
-import { CARD_KIND, findCardPlace } from "./card.ts";
+import { CARD_KIND, findCardPlace } from "../evaluation/card.ts";
 import { chooseHours } from "./hours.ts";
 import type { HourRequest } from "./hours.ts";
 import { toHtml } from "./html.ts";
 import type { FullCard } from "./html.ts";
 import { averageChances, measure } from "./measure.ts";
 import type { Forecasts } from "./measure.ts";
-import { readNamedModel, readSeats } from "./models.ts";
-import type { NamedModel, Seat } from "./models.ts";
+import { readNamedModel, readSeats } from "../evaluation/models.ts";
+import type { NamedModel, Seat } from "../evaluation/models.ts";
 import { decide, listWarnings, summarize } from "./verdict.ts";
 
 interface Options extends HourRequest {

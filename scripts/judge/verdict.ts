@@ -4,10 +4,10 @@ import { namesTrainingDates } from "../../committee/scoring/inference/manifest.t
 import { changeWithin, num, percent } from "../evaluation/cells.ts";
 import { describeBrier } from "../evaluation/compare.ts";
 import type { Interval } from "../evaluation/metrics/bootstrap.ts";
-import type { Verdict } from "./card.ts";
+import type { Verdict } from "../evaluation/card.ts";
 import { MAIN_FALL_BPS } from "./measure.ts";
 import type { Chances, Measures, Pair } from "./measure.ts";
-import type { NamedModel } from "./models.ts";
+import type { NamedModel } from "../evaluation/models.ts";
 
 const LEAST_DAYS = 90;
 const LEAST_EPISODES = 10;

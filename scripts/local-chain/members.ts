@@ -2,18 +2,20 @@ import { spawn } from "node:child_process";
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { generateKeyPairSync, randomInt } from "node:crypto";
 import { EventEmitter, once } from "node:events";
-import { createWriteStream } from "node:fs";
+import { createWriteStream, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import type { AddressInfo, Server } from "node:net";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { Wallet } from "ethers";
+import type { HDNodeWallet } from "ethers";
 import { modelFolder, modelNames, readManifest } from "../../committee/scoring/inference/manifest.ts";
 import { readVerifiedModel } from "../../committee/scoring/inference/model.ts";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { publicKeyOf } from "../../committee/lib/keys/keystore.ts";
-import { DemoError } from "../demo/arguments.ts";
-import { writeFile } from "../demo/run-folder.ts";
+import { MEMBER_FILE } from "../../committee/commands/keys.ts";
+import { DemoError } from "./errors.ts";
+import { writeFile } from "./run-folder.ts";
 
 /** A model folder and what its manifest says. */
 type DemoModel = ReturnType<typeof readModels>[number];
@@ -228,4 +230,14 @@ function watchNode(
       clearTimeout(timer);
     },
   };
+}
+
+export const memberFileOf = ({ name }: Pick<Member, "name">): string => join(name, "keys", MEMBER_FILE);
+
+/** Writes an account's key into a file, and returns the key's URI. */
+export function writeKey(name: string, { privateKey }: HDNodeWallet): string {
+  const file = resolve(`${name}.key`);
+  writeFileSync(file, `${privateKey}\n`, { mode: 0o600 });
+
+  return `file://${file}`;
 }

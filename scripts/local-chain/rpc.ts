@@ -13,7 +13,7 @@ import { systemClock } from "../../committee/lib/clock.ts";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { silentLogger } from "../../committee/lib/logger.ts";
 import { revertDataOf } from "../deploy/engine/record.ts";
-import { DemoError } from "../demo/arguments.ts";
+import { DemoError } from "./errors.ts";
 import { simulateByTraces } from "./simulate.ts";
 
 /** What the server needs of the chain: EIP-1193 and its notifications. */

@@ -11,7 +11,7 @@ import {
 } from "../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../committee/lib/command-line/values.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { KEY, URL_OF_ENDPOINT } from "../deploy/commands/options.ts";
+import { KEY, URL_OF_ENDPOINT } from "../command-line/values.ts";
 
 const TOKEN: ValueKind<{ readonly address: Hex; readonly feed: Hex }> = {
   name: "TOKEN=FEED",

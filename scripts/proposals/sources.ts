@@ -5,8 +5,8 @@ import type { FunctionCache } from "../../committee/proposals/chain/published.ts
 import type { BookReader } from "../../committee/proposals/simulation/loans.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { AaveBook } from "../../committee/pool/aave/accounts.ts";
-import { readLoans } from "../assess/chain/loans.ts";
-import { requirePool } from "../assess/chain/protocol.ts";
+import { readLoans } from "../live-pool/loans.ts";
+import { requirePool } from "../live-pool/protocol.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
 import type { ReadingOptions } from "./commands.ts";

@@ -7,7 +7,7 @@ import { onMetaMorpho, onVaultV2 } from "./morpho/deploy.ts";
 import type { NetworkParameters } from "../deploy/network-parameters.ts";
 import { onOwnProtocol } from "../deploy/targets/own-lender/protocol.ts";
 import type { Plan } from "../deploy/engine/plan.ts";
-import type { Protocol } from "./protocol.ts";
+import type { Protocol } from "./deploy.ts";
 import { onVenus } from "./venus/deploy.ts";
 
 /**

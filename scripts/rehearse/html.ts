@@ -1,6 +1,6 @@
 // The report as one page that needs no other file, runs no script and asks no host.
-import { STYLE, element, escaped, tableOf } from "../assess/html.ts";
-import { FAINT, line, svg, text } from "../command-line/svg.ts";
+import { STYLE, element, escaped, tableOf } from "../report/html.ts";
+import { FAINT, line, svg, text } from "../report/svg.ts";
 import { NO_READER, RUNG_WORDS } from "./stage.ts";
 import type { Course, DrillReport, Outcome, Report } from "./types.ts";
 import { LIMITS, describeSubject, listPrefaces } from "./verdict.ts";

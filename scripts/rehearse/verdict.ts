@@ -1,6 +1,6 @@
 // Judges what the drills have found, and writes that as text.
-import { count, listed, moment, several } from "../assess/words.ts";
-import { sectionAsText, wrapped } from "../assess/text.ts";
+import { count, listed, moment, several } from "../report/words.ts";
+import { sectionAsText, wrapped } from "../report/text.ts";
 import { DRILL_TITLES } from "./types.ts";
 import type { DrillName, DrillReport, Findings, Outcome, Report } from "./types.ts";
 

@@ -91,13 +91,16 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
     trial.edit((file) => (file.brake = second));
     await replacing.propose("PauseGuardian");
     const successions = await ethers.getContractAt("Successions", SUCCESSIONS);
-    await expect(replacing.dao.sendTransaction({ to: outdated.to, data: outdated.data })).to.be.revertedWithCustomError(
-      successions,
-      "NotAppointed",
-    );
+    await expect(
+      replacing.dao.sendTransaction({ to: outdated.to, data: outdated.data }),
+    ).to.be.revertedWithCustomError(successions, "NotAppointed");
 
     const timelock = await replacing.actAs("TimelockController");
-    const guardian = await ethers.getContractAt("PauseGuardian", replacing.readAddress("PauseGuardian"), timelock);
+    const guardian = await ethers.getContractAt(
+      "PauseGuardian",
+      replacing.readAddress("PauseGuardian"),
+      timelock,
+    );
     for (const change of ["grantRole", "revokeRole"] as const)
       await guardian[change](hashOfText("DISABLER_ROLE"), DAO);
     trial.edit((file) => (file.brake = DAO));

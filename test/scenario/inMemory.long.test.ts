@@ -6,7 +6,7 @@ import { ZeroAddress, ZeroHash } from "ethers";
 import { deployMarkets, openLoans, peopleOf } from "../../scripts/demo/crisis.ts";
 import type { CrisisPlot } from "../../scripts/demo/crisis.ts";
 import type { AavePool } from "../../scripts/demo/crisis/aave-pool.ts";
-import { Exchange } from "../../scripts/demo/crisis/exchange.ts";
+import { Exchange } from "../../scripts/local-chain/exchange.ts";
 import type { KeeperSite } from "../../scripts/demo/crisis/keeper-process.ts";
 import { KeeperTurns } from "../../scripts/demo/crisis/keeper.ts";
 import type { Repayment } from "../../scripts/demo/crisis/keeper.ts";

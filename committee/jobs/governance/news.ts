@@ -20,7 +20,8 @@ export interface Told {
   readonly end: { readonly state: Review["state"]; readonly block: bigint } | null;
 }
 
-export type NewsEvent = `proposal.${"appeared" | "rose" | "quorum" | "outdated" | "executable" | "ended" | "resumed"}`;
+export type NewsEvent =
+  `proposal.${"appeared" | "rose" | "quorum" | "outdated" | "executable" | "ended" | "resumed"}`;
 
 export interface News {
   readonly event: NewsEvent;

@@ -31,9 +31,13 @@ async function draftTakeover(first: DraftedEvent, settings: readonly DraftedEven
     .filter(({ event }) => [successor, predecessor].includes(event.address));
   if (parts.length === 0) return null;
 
-  const listAssets = (of: readonly DraftedEvent[]): Hex[] => [...new Set(of.flatMap(({ draft }) => draft.assets))];
+  const listAssets = (of: readonly DraftedEvent[]): Hex[] => [
+    ...new Set(of.flatMap(({ draft }) => draft.assets)),
+  ];
   const disabled = listAssets(parts.filter((one) => one.event.address === successor && isDisabling(one)));
-  const named = await Promise.all(disabled.map((asset) => deps.lookups.name(first.draft.pool, asset, deps.at)));
+  const named = await Promise.all(
+    disabled.map((asset) => deps.lookups.name(first.draft.pool, asset, deps.at)),
+  );
   const stays = named.length === 0 ? "" : ` It stays off for ${named.map(({ name }) => name).join(", ")}.`;
 
   const action = `Replaced ${nameContract(first)} by the contract ${successor}, which has taken over its policies.${stays}`;

@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import { formatHour } from "../../../scripts/market-data/hours.ts";
 import { changeWithin, num, percent, usd } from "../../../scripts/evaluation/cells.ts";
 import type { LoansStudy, Years } from "./study.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import { calibrationLine, reliability } from "../../../scripts/evaluation/metrics/calibration.ts";
 import { brierSkill, logit, mean } from "../../../scripts/evaluation/metrics/probability.ts";
 import { averagePrecision, rank, rocAuc } from "../../../scripts/evaluation/metrics/ranking.ts";

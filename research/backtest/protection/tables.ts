@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import { DASH, changeWithin, num, usd } from "../../../scripts/evaluation/cells.ts";
 import type { Interval } from "../../../scripts/evaluation/metrics/bootstrap.ts";
 import { changeOf, differenceOf } from "./judge.ts";

@@ -1,4 +1,4 @@
-import { writeReport } from "../../../scripts/command-line/report.ts";
+import { writeReport } from "../../../scripts/report/markdown.ts";
 import type { CrisisResult } from "../backtest.ts";
 import { DAMAGES, curveOf } from "../judge/curve.ts";
 import type { Group } from "../judge/compare.ts";

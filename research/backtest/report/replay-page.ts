@@ -1,4 +1,4 @@
-import { table, writeReport } from "../../../scripts/command-line/report.ts";
+import { table, writeReport } from "../../../scripts/report/markdown.ts";
 import { formatHour } from "../../../scripts/market-data/hours.ts";
 import { percent } from "../../../scripts/evaluation/cells.ts";
 import { DAMAGE_HEADS, DAMAGES } from "../judge/curve.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import { percent, usd } from "../../../scripts/evaluation/cells.ts";
 import { DAMAGE_HEADS, DAMAGES } from "../judge/curve.ts";
 import type { Damage } from "../judge/curve.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import { percent, usd } from "../../../scripts/evaluation/cells.ts";
 import type { CrisisResult } from "../backtest.ts";
 import type { Interval, Group } from "../judge/compare.ts";

@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import type { EvaluationResult } from "../run.ts";
 import type { NullFigures } from "./random.ts";
 import type { AlarmReport, BudgetReport } from "./section.ts";

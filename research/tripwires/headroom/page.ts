@@ -1,4 +1,4 @@
-import { table } from "../../../scripts/command-line/report.ts";
+import { table } from "../../../scripts/report/markdown.ts";
 import { changeWithin, num, percent, usd } from "../../../scripts/evaluation/cells.ts";
 import { BUDGET_SHARE, EXAMPLE, TRIED } from "./judge.ts";
 import type { Comparison } from "./judge.ts";

@@ -1,4 +1,4 @@
-import { familyOf } from "../symbols.ts";
+import { familyOf } from "../../market-data/symbols.ts";
 import type { Meaning } from "./meanings.ts";
 
 export interface Column {

@@ -3,7 +3,7 @@
 import { MarketDataError } from "../../market-data/errors.ts";
 import { PANEL } from "../../market-data/panel.ts";
 import type { Row, Table } from "../../market-data/table.ts";
-import { familyOf } from "../symbols.ts";
+import { familyOf } from "../../market-data/symbols.ts";
 import { LIST_OF_ONE, MOST_USD, sideIn, switchIn } from "./cell-forms.ts";
 import { plainOf } from "./columns.ts";
 import type { Column, Layout } from "./columns.ts";

@@ -1,7 +1,7 @@
 import { printable } from "../../command-line/terminal.ts";
 import { Table } from "../../market-data/table.ts";
-import { AssessError } from "../subject.ts";
-import { listed } from "../words.ts";
+import { AssessError } from "../../live-pool/errors.ts";
+import { listed } from "../../report/words.ts";
 import { layoutOf } from "./columns.ts";
 import type { Choices, Column, Layout } from "./columns.ts";
 import { fitsMeaning, readSample } from "./fits.ts";

@@ -1,8 +1,8 @@
 import { getHeapStatistics } from "node:v8";
 import { MarketDataError } from "../../market-data/errors.ts";
 import { MAX_MIB } from "../../market-data/file.ts";
-import { AssessError } from "../subject.ts";
-import { count } from "../words.ts";
+import { AssessError } from "../../live-pool/errors.ts";
+import { count } from "../../report/words.ts";
 
 /** Of all pools together. The simulated days have a column for each asset, and all reports are held until the last is made. */
 export const MOST_ASSETS = 2_000;

@@ -1,7 +1,7 @@
 import { trueOf } from "../../../committee/lib/words.ts";
 import { healthOf, usdIn } from "../../../committee/pool/loan.ts";
 import type { Held, Loan } from "../../../committee/pool/loan.ts";
-import { count, several, usd } from "../words.ts";
+import { count, several, usd } from "../../report/words.ts";
 import { accountOf, byBorrower, namesReserves, withoutRepeats } from "./markets.ts";
 import type { Notes } from "./notes.ts";
 import { symbolOf, USUAL_BONUS } from "./rows.ts";

@@ -1,6 +1,6 @@
 import { trueOf } from "../../../committee/lib/words.ts";
 import { printable } from "../../command-line/terminal.ts";
-import { listed, several } from "../words.ts";
+import { listed, several } from "../../report/words.ts";
 import { plainOf } from "./columns.ts";
 import type { Column } from "./columns.ts";
 import { quote } from "./header.ts";

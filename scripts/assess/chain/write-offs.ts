@@ -6,7 +6,7 @@ import { withSignals } from "../../../committee/lib/signals.ts";
 import { Past } from "../../../committee/pool/past.ts";
 import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import type { FoundPool } from "../../../committee/pool/protocols.ts";
-import type { Known } from "./protocol.ts";
+import type { Known } from "../../live-pool/protocol.ts";
 
 const DAY_S = 86_400;
 /** An endpoint that gives few blocks at a time must not hold up the report. */

@@ -1,12 +1,12 @@
 // What `assess --bands` says about its draft.
 import { percent, trueOf } from "../../../committee/lib/words.ts";
-import { table } from "../../command-line/report.ts";
+import { table } from "../../report/markdown.ts";
 import type { StewardParameters } from "../../deploy/schemas/policies.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { PANEL } from "../../market-data/panel.ts";
-import { familyOf, seriesOf } from "../symbols.ts";
-import { wrapped } from "../text.ts";
-import { count, several } from "../words.ts";
+import { familyOf, seriesOf } from "../../market-data/symbols.ts";
+import { wrapped } from "../../report/text.ts";
+import { count, several } from "../../report/words.ts";
 import type { RungLevels } from "./alarms.ts";
 import { ENOUGH_DAYS } from "./bands.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";

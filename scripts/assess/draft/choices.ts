@@ -3,15 +3,15 @@ import { percent } from "../../../committee/lib/words.ts";
 import { GUARDED_FALL_BPS, liquidationBufferBps } from "../../deploy/targets/pool/markets.ts";
 import { MOST_MARKETS } from "../../deploy/parameters.ts";
 import { MOST_FOLLOWED } from "../../deploy/schemas/policies.ts";
-import { seriesBehind } from "../chain/history.ts";
-import { familyOf, seriesOf } from "../symbols.ts";
-import { count, listed } from "../words.ts";
+import { seriesBehind } from "../../live-pool/history.ts";
+import { familyOf, seriesOf } from "../../market-data/symbols.ts";
+import { count, listed } from "../../report/words.ts";
 import { ENOUGH_DAYS } from "./bands.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";
 import { levelsOf, risksOf, scoresOf } from "./levels.ts";
 import type { Levels } from "./levels.ts";
 import type { Price } from "./prices.ts";
-import type { Reserve } from "./reserves.ts";
+import type { Reserve } from "../../protocols/aave/draft.ts";
 
 /** What the draft does with a reserve, and why. */
 export interface Choice {

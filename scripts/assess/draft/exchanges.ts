@@ -13,8 +13,8 @@ import type { TripwireSettings } from "../../../committee/jobs/tripwires/setting
 import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
-import { watchPool } from "../chain/tripwires.ts";
-import type { Reserve } from "./reserves.ts";
+import { watchPool } from "../../live-pool/tripwires.ts";
+import type { Reserve } from "../../protocols/aave/draft.ts";
 
 type Sources = TripwireSettings["assets"];
 

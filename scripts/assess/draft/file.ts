@@ -7,7 +7,7 @@ import { rateEveryRound } from "../../deploy/schemas/ledger.ts";
 import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts";
 import { guardianSchema, stewardSchema } from "../../deploy/schemas/policies.ts";
 import type { GuardianParameters, StewardParameters } from "../../deploy/schemas/policies.ts";
-import { linkBehind } from "../chain/oracles.ts";
+import { linkBehind } from "../../live-pool/oracles.ts";
 import { draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
 import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
@@ -16,7 +16,7 @@ import type { Choice } from "./choices.ts";
 import type { SecondPrices } from "./exchanges.ts";
 import { lendingOf } from "./lending.ts";
 import type { Market } from "./market.ts";
-import type { Reserve } from "./reserves.ts";
+import type { Reserve } from "../../protocols/aave/draft.ts";
 
 /** What only people know, or what the options say. */
 export interface Decided {

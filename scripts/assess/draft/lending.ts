@@ -1,5 +1,5 @@
 import { DOLLAR } from "../../../committee/scoring/scores/pool/types.ts";
-import { linkOf } from "../symbols.ts";
+import { linkOf } from "../../market-data/symbols.ts";
 import type { Choice } from "./choices.ts";
 import type { Market } from "./market.ts";
 

@@ -10,10 +10,10 @@ import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
-import { sourcesOf } from "../chain/tripwires.ts";
+import { sourcesOf } from "../../live-pool/tripwires.ts";
 import type { AssessOptions } from "../command.ts";
-import { AssessError } from "../subject.ts";
-import { listed, several } from "../words.ts";
+import { AssessError } from "../../live-pool/errors.ts";
+import { listed, several } from "../../report/words.ts";
 import { choose } from "./choices.ts";
 import type { Choice } from "./choices.ts";
 import { findSecondPrices } from "./exchanges.ts";
@@ -22,7 +22,7 @@ import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";
 import { readAnyMarket } from "./read-market.ts";
 import { readPrices } from "./prices.ts";
-import type { Reserve } from "./reserves.ts";
+import type { Reserve } from "../../protocols/aave/draft.ts";
 
 /** Bonds are held in the first of these that the market lists. */
 const BOND_TOKENS = ["USDC", "DAI", "USDT", "WETH"];

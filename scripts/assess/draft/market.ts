@@ -3,9 +3,9 @@ import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { ProtocolName } from "../../../committee/pool/protocols.ts";
 import type { Chain } from "../../command-line/chain.ts";
-import type { KnownPool } from "../chain/protocol.ts";
+import type { KnownPool } from "../../live-pool/protocol.ts";
 import type { AssessOptions } from "../command.ts";
-import type { Reserve } from "./reserves.ts";
+import type { Reserve } from "../../protocols/aave/draft.ts";
 
 export interface Market {
   readonly pool: Hex;

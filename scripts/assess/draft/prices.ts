@@ -8,15 +8,15 @@ import { startProgress } from "../../command-line/terminal.ts";
 import { readCloses } from "../../market-data/closes.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
-import { candidatesOf, closesOf, seriesBehind } from "../chain/history.ts";
-import { coinOf } from "../chain/oracles.ts";
-import type { Leg } from "../chain/oracles.ts";
+import { candidatesOf, closesOf, seriesBehind } from "../../live-pool/history.ts";
+import { coinOf } from "../../live-pool/oracles.ts";
+import type { Leg } from "../../live-pool/oracles.ts";
 import type { AssessOptions } from "../command.ts";
-import { AssessError } from "../subject.ts";
-import { seriesOf } from "../symbols.ts";
+import { AssessError } from "../../live-pool/errors.ts";
+import { seriesOf } from "../../market-data/symbols.ts";
 import { forecastHistory, risksOf, scoresOf } from "./levels.ts";
 import type { Forecasts, History } from "./levels.ts";
-import type { Reserve } from "./reserves.ts";
+import type { Reserve } from "../../protocols/aave/draft.ts";
 
 /** A year of scores from a feed, two from a folder, and what the models read before the first. */
 export const [FEED_HOURS, DATA_HOURS] = [365, 730].map(

@@ -5,13 +5,13 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { providerAbi } from "../../../committee/pool/aave/abi.ts";
 import { addressAt } from "../../../committee/pool/gauge.ts";
 import type { Chain } from "../../command-line/chain.ts";
-import { requirePool } from "../chain/protocol.ts";
-import { AssessError } from "../subject.ts";
+import { requirePool } from "../../live-pool/protocol.ts";
+import { AssessError } from "../../live-pool/errors.ts";
 import type { Market, NamedFeeds, ReadMarket } from "./market.ts";
-import { readCometMarket } from "./protocols/comet.ts";
-import { readCompoundV2Market } from "./protocols/compound-v2.ts";
-import { readMorphoMarket } from "./protocols/morpho.ts";
-import { readMarket as readAaveMarket } from "./reserves.ts";
+import { readCometMarket } from "../../protocols/comet/draft.ts";
+import { readCompoundV2Market } from "../../protocols/compound-v2/draft.ts";
+import { readMorphoMarket } from "../../protocols/morpho/draft.ts";
+import { readMarket as readAaveMarket } from "../../protocols/aave/draft.ts";
 
 const readAave: ReadMarket = async (pool, _, at) => {
   const { provider, admin, reserves } = await readAaveMarket(pool, at);

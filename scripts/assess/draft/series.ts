@@ -6,9 +6,9 @@ import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
 import type { AssessOptions } from "../command.ts";
 import { reconstructExample } from "../prices.ts";
-import { AssessError } from "../subject.ts";
-import { familyOf, seriesOf } from "../symbols.ts";
-import { moment, share } from "../words.ts";
+import { AssessError } from "../../live-pool/errors.ts";
+import { familyOf, seriesOf } from "../../market-data/symbols.ts";
+import { moment, share } from "../../report/words.ts";
 import type { History } from "./levels.ts";
 import { DATA_HOURS } from "./prices.ts";
 

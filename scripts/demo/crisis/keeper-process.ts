@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { Wallet, id, toQuantity } from "ethers";
-import { DemoError } from "../arguments.ts";
-import { writeFile } from "../run-folder.ts";
+import { DemoError } from "../../local-chain/errors.ts";
+import { writeFile } from "../../local-chain/run-folder.ts";
 import type { Stage } from "../run.ts";
 import { SHARING_CORES } from "../../local-chain/committee.ts";
 import { GAS_MONEY, applyFeeCap } from "../../local-chain/gas.ts";

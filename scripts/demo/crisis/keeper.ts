@@ -4,7 +4,7 @@ import { deleveragerAbi, executorAbi } from "../../../committee/lib/abi.ts";
 import type { Books } from "../../simulation/pool.ts";
 import { ASSETS } from "../../simulation/price-path.ts";
 import type { Asset, Collateral, Prices } from "../../simulation/price-path.ts";
-import type { Exchange } from "./exchange.ts";
+import type { Exchange } from "../../local-chain/exchange.ts";
 import { KeeperEndpoint } from "./keeper-endpoint.ts";
 import { KEEPER_ACCOUNT, startKeeperProcess } from "./keeper-process.ts";
 import type { KeeperProcess, KeeperSite } from "./keeper-process.ts";

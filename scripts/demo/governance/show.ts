@@ -1,5 +1,5 @@
 import { percent } from "../../../committee/lib/words.ts";
-import { INK } from "../../command-line/svg.ts";
+import { INK } from "../../report/svg.ts";
 import { HOUR_S, speakTime } from "../../market-data/hours.ts";
 import { IN_PERCENT } from "../picture.ts";
 import type { Lane, Picture } from "../picture.ts";

@@ -16,7 +16,7 @@ import { differencesOf } from "./differences.ts";
 import { askChain, findFineSteps, roundByAdapter } from "./fine-steps.ts";
 import type { KnownFault } from "./known-faults.ts";
 import { Plan, addressOf, openSteps } from "../engine/plan.ts";
-import type { EventsOf } from "../../protocols/protocol.ts";
+import type { EventsOf } from "../../protocols/deploy.ts";
 import type { Replacement } from "../targets/replacement/standing.ts";
 
 /** One thing that was compared. */

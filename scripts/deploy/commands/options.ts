@@ -4,25 +4,12 @@ import { ADDRESS, FILE, text, whole } from "../../../committee/lib/command-line/
 import type { ValueKind } from "../../../committee/lib/command-line/values.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { compileFor } from "../../command-line/compile-for.ts";
+import { URL_OF_ENDPOINT } from "../../command-line/values.ts";
 
 // Nothing here needs a package: the help works before any is installed.
 
 /** What a command's options come to. */
 export type InputOf<C> = C extends Command<infer Input> ? Input : never;
-
-export const URL_OF_ENDPOINT: ValueKind<string> = {
-  name: "URL",
-  expected: "the URL of a JSON-RPC endpoint",
-  isSecret: true,
-  parse: (words) => (/^(https?|wss?):\/\/\S+$/.test(words) ? words : undefined),
-};
-
-export const KEY: ValueKind<string> = {
-  name: "URI",
-  expected: "keystore://FILE (an encrypted JSON keystore) or file://FILE (a private key in a file)",
-  isSecret: true,
-  parse: (words) => (/^(keystore|file):\/\/.+$/.test(words) ? words : undefined),
-};
 
 const ADDRESSES: ValueKind<readonly string[]> = {
   name: "ADDRESSES",

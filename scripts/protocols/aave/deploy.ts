@@ -18,7 +18,7 @@ import { planRevocation } from "../../deploy/checks/listings.ts";
 import { ParametersError } from "../../deploy/parameters.ts";
 import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import type { Plan, Step } from "../../deploy/engine/plan.ts";
-import type { Deployed, Protocol } from "../protocol.ts";
+import type { Deployed, Protocol } from "../deploy.ts";
 import { excessiveCaps, limitingCaps } from "../../deploy/schemas/supply-caps.ts";
 
 type Input = Pick<BreakwaterInput, "aave" | "parameters" | "otherPools">;

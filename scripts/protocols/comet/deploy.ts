@@ -21,7 +21,7 @@ import type { CollateralMarket } from "../../deploy/targets/pool/markets.ts";
 import { ParametersError, guardiansIn } from "../../deploy/parameters.ts";
 import { addressOf } from "../../deploy/engine/plan.ts";
 import type { Plan, Step } from "../../deploy/engine/plan.ts";
-import type { Protocol } from "../protocol.ts";
+import type { Protocol } from "../deploy.ts";
 
 /** What is asked of Compound's contracts: no build of them is needed for it. */
 const ABI = new Abi([

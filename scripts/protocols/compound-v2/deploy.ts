@@ -14,7 +14,7 @@ import type { Reviewed } from "../../deploy/checks/listings.ts";
 import { guardiansIn, ParametersError } from "../../deploy/parameters.ts";
 import { addressOf } from "../../deploy/engine/plan.ts";
 import type { Plan, Step } from "../../deploy/engine/plan.ts";
-import type { Deployed, Protocol } from "../protocol.ts";
+import type { Deployed, Protocol } from "../deploy.ts";
 import { findKind } from "../venus/pool.ts";
 
 const NAME = "Compound v2";

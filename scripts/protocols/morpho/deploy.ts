@@ -24,7 +24,7 @@ import { ParametersError } from "../../deploy/parameters.ts";
 import type { AddressBySymbol } from "../../deploy/parameters.ts";
 import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import type { Plan } from "../../deploy/engine/plan.ts";
-import type { EventsOf, Protocol } from "../protocol.ts";
+import type { EventsOf, Protocol } from "../deploy.ts";
 
 const [V1_ADAPTER, V2_ADAPTER] = ["MetaMorphoVaultAdapter", "MorphoVaultV2Adapter"] as const;
 const WHY =

@@ -15,7 +15,7 @@ import { guardiansIn, ParametersError } from "../../deploy/parameters.ts";
 import type { GuardianParameters } from "../../deploy/schemas/policies.ts";
 import { addressOf } from "../../deploy/engine/plan.ts";
 import type { Plan, Step } from "../../deploy/engine/plan.ts";
-import type { Deployed, Protocol } from "../protocol.ts";
+import type { Deployed, Protocol } from "../deploy.ts";
 import { ACCESS_CONTROL, hasPermission, listPermissions, openVenusPool, POWERS } from "./pool.ts";
 import type { Power, VenusAddresses, VenusPool } from "./pool.ts";
 

@@ -1,6 +1,6 @@
 // Lets a calm day pass with all of the nodes' jobs, and counts its gas.
 import { formatEther, formatUnits, parseUnits, toQuantity } from "ethers";
-import { count, listed } from "../../assess/words.ts";
+import { count, listed } from "../../report/words.ts";
 import { startProgress } from "../../command-line/terminal.ts";
 import { estimateCommitteeGas } from "../../deploy/targets/pool/bill.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";

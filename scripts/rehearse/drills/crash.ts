@@ -1,6 +1,6 @@
 // Replays Black Thursday on every collateral, and tells a policy that acts from one that hardly can, or never.
 import { percent } from "../../../committee/lib/words.ts";
-import { listed } from "../../assess/words.ts";
+import { listed } from "../../report/words.ts";
 import { say, startProgress } from "../../command-line/terminal.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { listReturns } from "../../fork/market.ts";

@@ -1,6 +1,6 @@
 // Makes one feed of the pool wrong at a time, lets the tripwires react, and then borrows against the overpriced asset.
 import { dataSlice, id as hashOfText } from "ethers";
-import { listed } from "../../assess/words.ts";
+import { listed } from "../../report/words.ts";
 import { printable, say } from "../../command-line/terminal.ts";
 import type { Clock } from "../../fork/clock.ts";
 import { awaitFreeze } from "../../fork/freeze.ts";
@@ -8,7 +8,7 @@ import type { Reaction } from "../../fork/freeze.ts";
 import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
 import { readPrices } from "../../fork/take-over.ts";
-import { openTester } from "../lenders/tester.ts";
+import { openTester } from "../tester.ts";
 import { isolate, withNodes } from "../stage.ts";
 
 export interface Fault {

@@ -1,14 +1,14 @@
 // Acts as the pool's owner, who wants Breakwater gone: takes its roles, and undoes all that it may have changed.
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { listed, several } from "../../assess/words.ts";
+import { listed, several } from "../../report/words.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
-import { listRevocations } from "../lenders/revocations.ts";
-import { openLender } from "../lenders/tester.ts";
-import type { Setting } from "../lenders/types.ts";
+import { listRevocations } from "../../protocols/grants.ts";
+import { openLender } from "../tester.ts";
+import type { Setting } from "../../protocols/drills.ts";
 import { NO_POOL, isolate, listLadders, raise, readTerms, toTransaction } from "../stage.ts";
 import type { Terms } from "../stage.ts";
 import { notRun } from "../types.ts";

@@ -1,12 +1,12 @@
 // Judges what a tripled price and a stuck feed have done to each asset.
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { percent } from "../../../committee/lib/words.ts";
-import { listed, several, usd } from "../../assess/words.ts";
+import { listed, several, usd } from "../../report/words.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { FREEZE, readRung } from "../../fork/freeze.ts";
 import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
-import { openLender } from "../lenders/tester.ts";
+import { openLender } from "../tester.ts";
 import { NO_POOL, NO_READER } from "../stage.ts";
 import { notRun } from "../types.ts";
 import type { Findings } from "../types.ts";

@@ -3,7 +3,7 @@ import { dirname, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { defineCommand } from "../../../committee/lib/command-line/command.ts";
 import { FOLDER, whole } from "../../../committee/lib/command-line/values.ts";
-import { writeReport } from "../../command-line/report.ts";
+import { writeReport } from "../../report/markdown.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { timesArguments, withTimesOption } from "../../market-data/times-option.ts";
 import type { CrisisResult } from "../../demo/crisis/result.ts";

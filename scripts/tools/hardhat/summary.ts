@@ -2,7 +2,7 @@
 import { relative } from "node:path";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import Mocha from "mocha";
-import { table } from "../../command-line/report.ts";
+import { table } from "../../report/markdown.ts";
 import { SCOPES, listTests } from "../scopes.ts";
 
 export const wantsSummary = process.env["BREAKWATER_TEST_SUMMARY"] === "true";

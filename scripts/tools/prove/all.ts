@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { defineCommand, UsageError } from "../../../committee/lib/command-line/command.ts";
 import { FOLDER, whole } from "../../../committee/lib/command-line/values.ts";
 import { claimFile } from "../../command-line/claim.ts";
-import { code, table } from "../../command-line/report.ts";
+import { code, table } from "../../report/markdown.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { ProveError } from "./errors.ts";
 

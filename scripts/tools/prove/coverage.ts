@@ -5,7 +5,7 @@ import { FILE } from "../../../committee/lib/command-line/values.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { runTask } from "../hardhat/run-task.ts";
 import { ProveError } from "./errors.ts";
-import { table } from "../../command-line/report.ts";
+import { table } from "../../report/markdown.ts";
 
 const GOAL = 0.99;
 const REPORT = join("coverage", "lcov.info");

@@ -5,7 +5,7 @@ import { holdingHead, serveRpc, sharingAnswers } from "../../../scripts/local-ch
 import type { RpcSource } from "../../../scripts/local-chain/rpc.ts";
 import { HOUR_S } from "../../../scripts/deploy/test-chain/hours.ts";
 import { KEEPER } from "../../../scripts/dev/accounts.ts";
-import { writeKey } from "../../../scripts/dev/deployment.ts";
+import { writeKey } from "../../../scripts/local-chain/members.ts";
 import { awaitEvent, withNodes } from "./committee.ts";
 import type { NodeJson } from "./committee.ts";
 import type { World } from "./world.ts";

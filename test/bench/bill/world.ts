@@ -15,8 +15,9 @@ import { passHours } from "../../../scripts/deploy/test-chain/hours.ts";
 import type { PriceRule } from "../../../scripts/deploy/test-chain/hours.ts";
 import { PRICES, calmHour } from "../../../scripts/deploy/test-chain/prices.ts";
 import { FOUNDER, MARKET_MAKER } from "../../../scripts/dev/accounts.ts";
-import { PARAMETERS_FILE, mintBonds, writeKey } from "../../../scripts/dev/deployment.ts";
-import { createMembers, memberFileOf } from "../../../scripts/dev/nodes.ts";
+import { PARAMETERS_FILE, mintBonds } from "../../../scripts/dev/deployment.ts";
+import { memberFileOf, writeKey } from "../../../scripts/local-chain/members.ts";
+import { createMembers } from "../../../scripts/dev/nodes.ts";
 import { PULL, QUIET } from "../../../scripts/dev/prices.ts";
 
 export const ROOT = join(import.meta.dirname, "../../..");

@@ -4,7 +4,7 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
-import { requirePool } from "../../../scripts/assess/chain/protocol.ts";
+import { requirePool } from "../../../scripts/live-pool/protocol.ts";
 import { flagWriteOffs } from "../../../scripts/assess/chain/write-offs.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { UNREAD_ROUTES, addUnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";

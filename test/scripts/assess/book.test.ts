@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { AAVE_CALLS, FREE_CALLS } from "../../../committee/pool/liquidators.ts";
 import { readBook } from "../../../scripts/assess/book.ts";
-import { linkOf } from "../../../scripts/assess/symbols.ts";
+import { linkOf } from "../../../scripts/market-data/symbols.ts";
 import { aFolder, HEADER } from "./assessing.ts";
 
 const ROWS = [

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { FileError } from "../../../committee/lib/text-file.ts";
-import { DemoError, EXIT } from "../../../scripts/demo/arguments.ts";
+import { DemoError, EXIT } from "../../../scripts/local-chain/errors.ts";
 import { reconstruct } from "../../../scripts/simulation/reconstruct.ts";
 import { choosePlot, roundsOf } from "../../../scripts/demo/crisis.ts";
 import { readModels, trainingNote } from "../../../scripts/local-chain/members.ts";

@@ -4,7 +4,8 @@ import type { CrisisHour, CrisisResult } from "../../../scripts/demo/crisis/resu
 import { summarise } from "../../../scripts/demo/crisis/summary.ts";
 import { detailsOf, tellCrisis } from "../../../scripts/demo/crisis/show.ts";
 import { tellStory } from "../../../scripts/demo/crisis/story.ts";
-import type { HourLine, Line, MarketHour, RunLine } from "../../../scripts/demo/recording.ts";
+import type { HourLine, Line, RunLine } from "../../../scripts/demo/recording.ts";
+import type { MarketHour } from "../../../scripts/local-chain/round.ts";
 import { createScreen } from "../../../scripts/demo/screen.ts";
 import type { Side } from "../../../scripts/simulation/market.ts";
 import { byCollateral } from "../../../scripts/simulation/price-path.ts";

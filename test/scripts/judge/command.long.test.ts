@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { addEvidence } from "../../../scripts/deploy/targets/change/model-evidence.ts";
 import type { Witness } from "../../../scripts/deploy/targets/change/model-evidence.ts";
 import { describeTrial } from "../../../scripts/deploy/targets/change/model-proposals.ts";
-import { readNamedModel } from "../../../scripts/judge/models.ts";
+import { readNamedModel } from "../../../scripts/evaluation/models.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { USUAL_CHANCES, readFullCard, runJudge, writePrices, writeStretched } from "./fixtures.ts";
 

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { hashOf } from "../../../committee/scoring/inference/model.ts";
 import { logit } from "../../../scripts/evaluation/metrics/probability.ts";
 import type { FullCard } from "../../../scripts/judge/html.ts";
-import { readNamedModel } from "../../../scripts/judge/models.ts";
+import { readNamedModel } from "../../../scripts/evaluation/models.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import {
   TYPES,

@@ -5,7 +5,7 @@ import { network } from "hardhat";
 import { JsonRpcProvider, WebSocketProvider } from "ethers";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { holdingHead, serveRpc, sharingAnswers } from "../../../scripts/local-chain/rpc.ts";
-import { DemoError, EXIT } from "../../../scripts/demo/arguments.ts";
+import { DemoError, EXIT } from "../../../scripts/local-chain/errors.ts";
 
 describe("serveRpc", () => {
   it("serves the same chain over HTTP and WebSocket, and pushes new blocks", async () => {

@@ -196,7 +196,7 @@ describe("A rehearsal fails", function () {
     const { chain, options } = await aCompoundV2();
 
     const { failures } = await rehearseOn(chain, options, ["values"], {
-      file: "scripts/rehearse/lenders/compound-v2.ts",
+      file: "scripts/protocols/compound-v2/drills.ts",
       right: "_setMintPaused(address, isPaused)",
       wrong: "_setMintPaused(address, true)",
     });

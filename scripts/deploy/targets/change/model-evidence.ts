@@ -1,7 +1,7 @@
 // What a proposal tells voters of a model: its name, its card's result and its record on chain, or that there is none.
 import { printable } from "../../../../committee/lib/words.ts";
-import { readNamedModel } from "../../../judge/models.ts";
-import { readCard } from "../../../judge/card.ts";
+import { readNamedModel } from "../../../evaluation/models.ts";
+import { readCard } from "../../../evaluation/card.ts";
 import type { CoreContracts, ModelInput } from "../pool/core.ts";
 import { orNull } from "../../checks/listings.ts";
 import { ParametersError } from "../../parameters.ts";

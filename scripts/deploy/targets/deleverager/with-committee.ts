@@ -4,7 +4,7 @@ import { differencesOf } from "../../checks/differences.ts";
 import { ParametersError } from "../../parameters.ts";
 import { addressOf, callOf } from "../../engine/plan.ts";
 import type { Plan } from "../../engine/plan.ts";
-import type { EventsOf } from "../../../protocols/protocol.ts";
+import type { EventsOf } from "../../../protocols/deploy.ts";
 import type { Batch } from "../../engine/timelock.ts";
 
 type Input = Pick<MarketInput, "market" | "parameters" | "brake"> & {

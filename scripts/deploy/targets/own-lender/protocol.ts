@@ -11,7 +11,7 @@ import type { Reviewed } from "../../checks/listings.ts";
 import { ParametersError } from "../../parameters.ts";
 import { addressOf } from "../../engine/plan.ts";
 import type { Plan, PlannedContract } from "../../engine/plan.ts";
-import type { Protocol } from "../../../protocols/protocol.ts";
+import type { Protocol } from "../../../protocols/deploy.ts";
 
 /** `ownProtocol` of a file of parameters: the market that a script gave to `deployOnMarket`, as plain data. */
 export const ownProtocolSchema = z.strictObject({

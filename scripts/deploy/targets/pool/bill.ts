@@ -11,7 +11,7 @@ import { describeMonthlyRequests, readBlockTime } from "../../../../committee/no
 import type { RequestSetup } from "../../../../committee/node/bill/requests.ts";
 import type { Chain } from "../../engine/chain.ts";
 import type { OpenDeployment } from "./open.ts";
-import type { Protocol } from "../../../protocols/protocol.ts";
+import type { Protocol } from "../../../protocols/deploy.ts";
 
 /** A market without a reader is Aave's, unless a script of its own has deployed it. */
 export const estimateChangeGas = ({

@@ -9,7 +9,7 @@ import { readNetworkParameters } from "../../network-parameters.ts";
 import { ParametersError } from "../../parameters.ts";
 import { Plan, addressOf } from "../../engine/plan.ts";
 import type { RenewedContract, Step } from "../../engine/plan.ts";
-import type { Protocol } from "../../../protocols/protocol.ts";
+import type { Protocol } from "../../../protocols/deploy.ts";
 import { openProtocol } from "../../../protocols/table.ts";
 import { listCancellers, namesAnyOf, openRecord } from "../../engine/record.ts";
 import { readStandingContracts } from "../replacement/standing.ts";

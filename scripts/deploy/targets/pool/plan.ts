@@ -7,7 +7,7 @@ import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
 import { planDeleverager } from "../deleverager/with-committee.ts";
 import { addressOf } from "../../engine/plan.ts";
 import type { Plan, Step } from "../../engine/plan.ts";
-import type { Protocol } from "../../../protocols/protocol.ts";
+import type { Protocol } from "../../../protocols/deploy.ts";
 import { batchSteps, closing, operationOf } from "../../engine/timelock.ts";
 import { planTrailingCaps } from "./trailing-caps.ts";
 

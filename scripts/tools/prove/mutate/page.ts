@@ -1,4 +1,4 @@
-import { code, table, writeReport } from "../../../command-line/report.ts";
+import { code, table, writeReport } from "../../../report/markdown.ts";
 import type { Mutant } from "./mutants.ts";
 import { inWords } from "./results.ts";
 import type { Explained, Results } from "./results.ts";

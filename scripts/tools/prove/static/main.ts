@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { ProveError } from "../errors.ts";
-import { table, writeReport } from "../../../command-line/report.ts";
+import { table, writeReport } from "../../../report/markdown.ts";
 import { pythonTool } from "../python.ts";
 import { ROOT } from "../solc.ts";
 import { ACCEPTED } from "./accepted.ts";

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { ProveError } from "../errors.ts";
-import { code, table, writeReport } from "../../../command-line/report.ts";
+import { code, table, writeReport } from "../../../report/markdown.ts";
 import { pythonTool } from "../python.ts";
 import type { SolcOutput } from "../solc.ts";
 import { ROOT, compileSources, readSource } from "../solc.ts";

@@ -3,7 +3,7 @@ import { network } from "hardhat";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { GAP_RULES } from "../../../../committee/jobs/tripwires/rules.ts";
 import { FACTORIES, findSecondPrices } from "../../../../scripts/assess/draft/exchanges.ts";
-import { readMarket } from "../../../../scripts/assess/draft/reserves.ts";
+import { readMarket } from "../../../../scripts/protocols/aave/draft.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { CORE_RESERVES } from "../../../fixtures/coreTerms.ts";
 import { deployCore } from "../../../fixtures/deployCore.ts";

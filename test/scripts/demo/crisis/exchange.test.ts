@@ -1,7 +1,7 @@
 import { Contract, MaxUint256, parseUnits, solidityPacked } from "ethers";
 import { network } from "hardhat";
-import { Exchange } from "../../../../scripts/demo/crisis/exchange.ts";
-import type { ExchangeSite } from "../../../../scripts/demo/crisis/exchange.ts";
+import { Exchange } from "../../../../scripts/local-chain/exchange.ts";
+import type { ExchangeSite } from "../../../../scripts/local-chain/exchange.ts";
 import type { Books } from "../../../../scripts/simulation/pool.ts";
 import { ASSETS, COLLATERALS, byCollateral } from "../../../../scripts/simulation/price-path.ts";
 import type { Asset } from "../../../../scripts/simulation/price-path.ts";

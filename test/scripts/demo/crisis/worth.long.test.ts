@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { roundsOf } from "../../../../scripts/demo/crisis.ts";
 import { replay, worthOf } from "../../../../scripts/demo/crisis/worth.ts";
 import type { Played } from "../../../../scripts/demo/crisis/worth.ts";
-import type { MarketHour } from "../../../../scripts/demo/recording.ts";
+import type { MarketHour } from "../../../../scripts/local-chain/round.ts";
 import { readParameters } from "../../../../scripts/deploy/parameters.ts";
 import { UNPROTECTED } from "../../../../scripts/simulation/market.ts";
 import type { Protection, Side } from "../../../../scripts/simulation/market.ts";

@@ -1,6 +1,6 @@
 // A DAO's past under the gate, as Markdown that also reads on a screen.
 import { printable, trueOf } from "../../../../../committee/lib/words.ts";
-import { table } from "../../../../command-line/report.ts";
+import { table } from "../../../../report/markdown.ts";
 import { describeQuorums, formatVotes, toQuorums } from "../quorums.ts";
 import type { QuorumTerms } from "../quorums.ts";
 import type { DaoPast } from "./read.ts";

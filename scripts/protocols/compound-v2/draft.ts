@@ -1,0 +1,92 @@
+// A pool of Compound v2 or of Venus, for a draft.
+import { getAddress } from "ethers";
+import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
+import { readView, readViews } from "../../../committee/chain/views.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
+import { marketAbi, venusAbi } from "../../../committee/pool/compound-v2/abi.ts";
+import { readComptroller } from "../../../committee/pool/compound-v2/markets.ts";
+import type { Market } from "../../../committee/pool/compound-v2/markets.ts";
+import { stopOf } from "../../../committee/pool/compound-v2/switches.ts";
+import { addressAt } from "../../../committee/pool/gauge.ts";
+import { inBps } from "../../../committee/pool/probes.ts";
+import { COMPTROLLER } from "./pool.ts";
+import type { ReadMarket } from "../../assess/draft/market.ts";
+import type { EMode, Reserve } from "../aave/draft.ts";
+import { listPlainReserves } from "../draft.ts";
+
+export const readCompoundV2Market: ReadMarket = async (pool, found, at) => {
+  const { markets = [], venus = null } = (await readComptroller(pool, at)) ?? {};
+  const its = COMPTROLLER.at(pool);
+
+  /** The market that backs most loans comes first. */
+  const listMarketsOf = ({ token }: Reserve): readonly Market[] =>
+    markets
+      .filter(({ asset, isListed }) => asset === token && isListed)
+      .sort((a, b) => Number(b.collateralFactor - a.collateralFactor));
+
+  const reserves = await Promise.all(
+    (await listPlainReserves(found, at)).map(async (reserve): Promise<Reserve> => {
+      const [main] = listMarketsOf(reserve);
+      if (main === undefined) return { ...reserve, isActive: false };
+
+      return {
+        ...reserve,
+        ...(await readTerms(pool, reserve, main, at)),
+        eModes: venus === "core" ? await readEModes(pool, main.address, at) : [],
+        ...(venus === null && { whyUnsteered: "Compound v2 has no steward" }),
+      };
+    }),
+  );
+
+  const owner = venus === null ? null : await addressAt(its.owner(), at);
+  const comptroller = getAddress(pool);
+  const pauseGuardian = venus === null ? getAddress(await readView(its.pauseGuardian(), at)) : undefined;
+
+  const chooseMarkets = (guarded: readonly Reserve[]): object => {
+    const chosen = guarded.flatMap((reserve) => {
+      const [main, another] = listMarketsOf(reserve);
+      return main && another ? [[reserve.name, getAddress(main.address)] as const] : [];
+    });
+
+    return chosen.length === 0 ? {} : { markets: Object.fromEntries(chosen) };
+  };
+
+  return {
+    admin: owner ?? (await readView(its.admin(), at)),
+    reserves,
+    describe: (guarded) => ({ [found.protocol]: { comptroller, pauseGuardian, ...chooseMarkets(guarded) } }),
+    canStopBorrowing: true,
+    ceiling: "pause",
+  };
+};
+
+async function readTerms(pool: Hex, { token, decimals }: Reserve, market: Market, at: PinnedReader) {
+  const shares = marketAbi.at(market.address);
+  const [[cash, borrowed], stop] = await Promise.all([
+    readViews([shares.getCash(), shares.totalBorrows()], at),
+    stopOf(pool, token, at),
+  ]);
+
+  return {
+    ltvBps: Number(inBps(market.collateralFactor)),
+    thresholdBps: Number(inBps(market.threshold ?? market.collateralFactor)),
+    isFrozen: stop !== "none",
+    isLent: true,
+    supplied: Number(cash + borrowed) / 10 ** decimals,
+    borrowed: Number(borrowed) / 10 ** decimals,
+  };
+}
+
+/** Venus's steward follows no e-mode, so what each of them lends does not matter. */
+async function readEModes(pool: Hex, market: Hex, at: PinnedReader): Promise<EMode[]> {
+  const its = venusAbi.at(pool);
+  const ids = Array.from({ length: Number(await readView(its.lastPoolId(), at)) }, (_, place) => place + 1);
+  const terms = await readViews(
+    ids.map((id) => its.poolMarkets(id, market)),
+    at,
+  );
+
+  return ids.flatMap((id, place) =>
+    terms[place]?.collateralFactor ? { id, isOpen: true, borrowable: 0n } : [],
+  );
+}

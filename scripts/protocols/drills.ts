@@ -1,0 +1,60 @@
+import type { Hex } from "../../committee/lib/hex.ts";
+import type { Transaction } from "../fork/chain.ts";
+
+export interface DelayedCall extends Transaction {
+  /** The seconds that a timelock makes it wait after the call before it. */
+  readonly waitS?: number;
+}
+
+/** A value of the pool that Breakwater may change, and the calls with which its owner sets it. */
+export interface Setting<Value = never> {
+  readonly name: string;
+  /** Null where this pool lacks it. */
+  readonly read: () => Promise<bigint | boolean | string | null>;
+  readonly write: (value: Value) => readonly DelayedCall[] | Promise<readonly DelayedCall[]>;
+}
+
+/** How a protocol's users call it. Amounts are in a token's smallest units. */
+export interface UserCalls {
+  /** The contract that takes an asset from a user. */
+  readonly spenderOf: (token: Hex) => string;
+  /** Supplies an asset as the account's collateral. */
+  readonly pledge: (token: Hex, amount: bigint, account: string) => readonly Transaction[];
+  /** Null for an asset that the pool never lends. */
+  readonly borrow: (token: Hex, amount: bigint, account: string) => Transaction | null;
+  readonly repay: (token: Hex, amount: bigint, borrower: string) => Transaction;
+  readonly liquidate: (token: Hex, amount: bigint, borrower: string, collateral: Hex) => Transaction;
+  /** Set where a call can refuse by returning a number other than 0. */
+  readonly hasErrorCodes?: true;
+}
+
+/** How a protocol's owner calls it. */
+export interface OwnerCalls {
+  /** What the owner does first to be allowed to set values. */
+  readonly ownersRights: readonly Transaction[];
+  /** In the order in which they can be restored. */
+  readonly listSettings: () => Promise<readonly Setting[]>;
+  /** Where all freezes share the switches of borrowing: those switches. */
+  readonly sharedSwitches?: readonly Setting<boolean>[];
+  /** What the report must add about restoring the settings. */
+  readonly notes?: readonly string[];
+}
+
+export type Lender = UserCalls & OwnerCalls;
+
+/** A market of one collateral, in which a vault is one of several lenders. Nobody can stop it. */
+export interface SharedMarket extends UserCalls {
+  readonly collateral: Hex;
+  readonly readDebt: (borrower: string) => Promise<bigint>;
+  /** What the vault could withdraw now, and a borrower can therefore take from it. */
+  readonly readExposed: () => Promise<bigint>;
+}
+
+export interface VaultLender extends OwnerCalls {
+  readonly lent: Hex;
+  readonly markets: readonly SharedMarket[];
+  /** Whether it also lends in a way that cannot be read. */
+  readonly hasUnknownMarkets: boolean;
+  /** What to do if a freeze leaves money to borrow. */
+  readonly remedy: string;
+}
