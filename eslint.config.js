@@ -38,6 +38,13 @@ const DECISION_BY_SENTENCE = {
   message: "Decide by a step's kind or by a typed result, never by a sentence.",
 };
 
+/** The names of the rows in committee/pool/protocols.ts. */
+const PROTOCOL = "/^(aave|comet|compoundV2|venus|morpho)$/";
+const BRANCH_ON_PROTOCOL = {
+  selector: `:matches(BinaryExpression, SwitchCase, CallExpression[callee.property.name="includes"]) > Literal[value=${PROTOCOL}], MemberExpression[object.name="PROTOCOLS"][property.name=${PROTOCOL}]`,
+  message: "Only a protocol's own folder knows its name: give its interface a field for this difference.",
+};
+
 export default tseslint.config(
   {
     ignores: [
@@ -76,11 +83,17 @@ export default tseslint.config(
       "scripts/proposals/draft-call.ts",
       "scripts/demo/**",
     ],
-    rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING] },
+    rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING, BRANCH_ON_PROTOCOL] },
   },
   {
-    files: ["scripts/{deploy,protocols}/**/*.ts"],
+    files: ["scripts/deploy/**/*.ts"],
     ignores: ["scripts/deploy/engine/plan.ts"],
+    rules: {
+      "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING, DECISION_BY_SENTENCE, BRANCH_ON_PROTOCOL],
+    },
+  },
+  {
+    files: ["{scripts/protocols,committee/pool/*}/**/*.ts"],
     rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING, DECISION_BY_SENTENCE] },
   },
   {

@@ -3,7 +3,7 @@ import { APP_URL_PATTERN } from "../lib/command-line/values.ts";
 import { isHex } from "../lib/hex.ts";
 import { LOG_LEVELS } from "../lib/logger.ts";
 import { address, hex, integer, keyUri, rpcUrl, SIGNER_SCHEME, socket, text } from "../lib/schema.ts";
-import { PROTOCOL_NAMES } from "../pool/protocols.ts";
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from "../pool/protocols.ts";
 import { fragmentOf } from "../proposals/decode/calls.ts";
 import type { WebhookConfig } from "../alerts/settings.ts";
 import type { TripwireSettings } from "../jobs/tripwires/settings.ts";
@@ -78,7 +78,9 @@ const exchange = z.union([address, hex(32, "an id")], {
 
 export const poolSchema = z.strictObject({
   pool: address,
-  protocol: z.enum(PROTOCOL_NAMES, { error: `must be one of ${PROTOCOL_NAMES.join(", ")}` }).default("aave"),
+  protocol: z
+    .enum(PROTOCOL_NAMES, { error: `must be one of ${PROTOCOL_NAMES.join(", ")}` })
+    .default(DEFAULT_PROTOCOL),
   fromBlock: block.default(0),
   assets: z.record(
     address,

@@ -23,12 +23,20 @@ export interface Protocol {
   readonly loans: "shared" | "by-debt" | "by-pair";
   /** What a book of loans may call the protocol, besides its name in the table. */
   readonly otherNames?: RegExp;
+  /** The names of a book's columns that only this protocol has. */
+  readonly ownColumns?: RegExp;
   /** The liquidation bonus, if it follows from the threshold: for books that have none. */
   readonly bonusOf?: (threshold: number) => number;
   /** False where a pool's prices may count in the asset that it lends. */
   readonly countsInUsd: boolean;
   /** The gas of one change by the steward, or by the trailing caps where there is none. Without it the bill takes a plain lender's. */
   readonly changeGas?: number;
+  /** The gas limits of a change and of a freeze, where they are above Aave's. `doctor` holds them against the cap on fees. */
+  readonly gasLimits?: Readonly<Partial<Record<"change" | "raise", bigint>>>;
+  /** Set where `openLoans` reads an `AaveBook`. The deleverager, a loan's history and a proposal's effect on loans need one. */
+  readonly hasAaveBook?: true;
+  /** Set where `controls` tell every rung of the guardian, so that nobody needs to ask its adapter. */
+  readonly showsEveryRung?: true;
   /** What the pool has stopped of an asset; null where it does not say. */
   readonly stopOf: (pool: Hex, asset: Hex, at: PinnedReader) => Promise<Stop | "none" | null>;
   /** Whether the pool would let a loan be liquidated. Without it the page cannot say what a proposal does to a loan. */

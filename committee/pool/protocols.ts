@@ -19,6 +19,9 @@ export type ProtocolName = keyof typeof TABLE;
 
 export const PROTOCOLS: Readonly<Record<ProtocolName, Protocol>> = TABLE;
 
+/** Of a pool for which node.json or a deployment names none. */
+export const DEFAULT_PROTOCOL = "aave";
+
 export const PROTOCOL_NAMES = Object.keys(TABLE) as [ProtocolName, ...ProtocolName[]];
 
 /** "Aave v3 pool, … or Morpho vault". */

@@ -2,6 +2,8 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { formatRow } from "../../committee/lib/csv.ts";
+import type { Cell } from "../../committee/lib/csv.ts";
 import { healthOf } from "../../committee/pool/loan.ts";
 import type { Balance, Held, Loan } from "../../committee/pool/loan.ts";
 import { PRICE_FILE } from "../market-data/closes.ts";
@@ -52,17 +54,8 @@ function save(path: string, text: string): void {
   process.stderr.write(`Wrote ${path}.\n`);
 }
 
-type Cell = string | number | undefined;
-
-/** A spreadsheet takes no text of these for a formula. */
-function csv(rows: readonly (readonly Cell[])[]): string {
-  const write = (cell: Cell): string => {
-    if (typeof cell !== "string") return cell === undefined || !Number.isFinite(cell) ? "" : String(cell);
-    const text = cell.replace(/^[=+\-@]/, "'$&");
-    return /[",;|\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-  };
-  return rows.map((cells) => `${cells.map(write).join(",")}\n`).join("");
-}
+const csv = (rows: readonly (readonly Cell[])[]): string =>
+  rows.map((cells) => `${formatRow(cells, "needed")}\n`).join("");
 
 /** The layout of a book, then what only a chain knows: with these the book gives the chain's figures. */
 const COLUMNS =

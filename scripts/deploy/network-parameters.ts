@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { ZeroAddress, getAddress } from "ethers";
+import { ZeroAddress } from "ethers";
 import { z } from "zod";
 import { FORECASTER_VERSIONS } from "../../committee/scoring/inference/forecasters.ts";
 import type { ForecasterVersion } from "../../committee/scoring/inference/forecasters.ts";
@@ -11,10 +11,11 @@ import {
 } from "../../committee/scoring/inference/manifest.ts";
 import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
-import { address as anyAddress, hex, integer } from "../../committee/lib/schema.ts";
+import { hex, integer } from "../../committee/lib/schema.ts";
 import { sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
 import { cancellerSchema, findCancellerProblems } from "./schemas/canceller.ts";
-import { compoundV2Schema } from "../protocols/compound-v2/pool.ts";
+import { MARKET_KINDS, MARKET_SHAPE } from "../protocols/table.ts";
+import { addressSchema as address } from "./checks/listings.ts";
 import type { MarketInput, ModelInput } from "./targets/pool/core.ts";
 import { governanceProblems, governanceSchema } from "./schemas/governance.ts";
 import { ownProtocolSchema } from "./targets/own-lender/protocol.ts";
@@ -28,7 +29,6 @@ import {
 import { vaultStewardSchema } from "./schemas/policies.ts";
 import { replacesSchema } from "./schemas/replaces.ts";
 
-const address = anyAddress.transform(getAddress);
 const hash = hex(32, "a hash");
 const bps = integer(0, 10_000, "basis points");
 
@@ -65,25 +65,8 @@ const reserveSchema = z.strictObject({
 
 const { committee, timelock } = parametersSchema.shape;
 
-/** A file names its market by one of these. A new protocol is a row here, and a line in protocols.ts. */
-const markets = {
-  /** Aave's PoolAddressesProvider. */
-  addressesProvider: address.optional(),
-  comet: z
-    .strictObject({ market: address, configurator: address, proxyAdmin: address, pauseGuardian: address })
-    .optional(),
-  compoundV2: compoundV2Schema.optional(),
-  venus: compoundV2Schema.pick({ comptroller: true, markets: true }).optional(),
-  metaMorpho: z
-    .strictObject({
-      vault: address,
-      markets: z.record(z.string(), hex(32, "the id of a market on Morpho Blue")),
-    })
-    .optional(),
-  morphoVaultV2: z.strictObject({ vault: address }).optional(),
-  /** `deployOnMarket` writes it. */
-  ownProtocol: ownProtocolSchema.optional(),
-};
+/** A file names its market by one of these. `deployOnMarket` writes `ownProtocol`. */
+const markets = { ...MARKET_SHAPE, ownProtocol: ownProtocolSchema.optional() };
 
 export const MARKET_KEYS: readonly string[] = Object.keys(markets);
 
@@ -116,16 +99,6 @@ export const schema = z.strictObject({
 
 const vaultSchema = schema.extend({ steward: z.record(z.string(), vaultStewardSchema) });
 
-const NO_STEWARD =
-  'on Compound v2 a lower collateral factor makes standing loans liquidatable, so "steward" must stay empty';
-
-/** The protocols whose steward takes other policies than Aave's. */
-const SCHEMAS: Readonly<Record<string, z.ZodType<z.infer<typeof schema>>>> = {
-  compoundV2: schema.extend({ steward: z.record(z.string(), z.never({ error: NO_STEWARD })) }),
-  metaMorpho: vaultSchema,
-  morphoVaultV2: vaultSchema,
-};
-
 type MarketKey = keyof typeof markets;
 
 /** Separates the keys that name a market from all others. */
@@ -138,6 +111,11 @@ function splitOffMarkets(read: z.infer<typeof schema>) {
   };
 }
 
+const listOtherKeys = (): string =>
+  new Intl.ListFormat("en-GB", { type: "disjunction" }).format(
+    [...MARKET_KINDS.keys()].slice(1).map((key) => `"${key}"`),
+  );
+
 /** The schema for the market that the file names. */
 function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>> {
   if (typeof json !== "object" || json === null || !("reserves" in json)) return schema;
@@ -145,7 +123,7 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
   if (market === undefined) {
     throw new ParametersError(
       `${file} names no market: add "chainId" and "addressesProvider" as deployments/parameters/ethereum.json has them, ` +
-        'or "comet", "compoundV2", "venus", "metaMorpho" or "morphoVaultV2", or put a test market on a local chain with npx breakwater market. ' +
+        `or ${listOtherKeys()}, or put a test market on a local chain with npx breakwater market. ` +
         'On another protocol, take the file that deployOnMarket writes. For the gate alone, remove "reserves", or run npx breakwater draft.',
     );
   }
@@ -155,10 +133,15 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
     const { ownProtocol } = json as { readonly ownProtocol?: { readonly capDecimals?: unknown } | null };
     return ownProtocol?.capDecimals === undefined ? schema : vaultSchema;
   }
+
+  const { steward, hasAaveSections = false } = MARKET_KINDS.get(market) ?? {};
   const ofAave = ["deleverager", "lent"].find((key) => key in json);
-  if (ofAave !== undefined && market !== "addressesProvider")
+  if (ofAave !== undefined && !hasAaveSections)
     throw new ParametersError(`${file} has "${ofAave}", which works on Aave v3 only: remove it.`);
-  return SCHEMAS[market] ?? schema;
+  if (typeof steward !== "object") return steward === "caps" ? vaultSchema : schema;
+
+  const error = `${steward.refusal}, so "steward" must stay empty`;
+  return schema.extend({ steward: z.record(z.string(), z.never({ error })) });
 }
 
 /** What a reviewed file decides. */

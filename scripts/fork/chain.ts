@@ -15,6 +15,7 @@ import { openChain } from "../command-line/chain.ts";
 import { skipStackTraces, startChain } from "../local-chain/chain.ts";
 import { serveRpc } from "../local-chain/rpc.ts";
 import { DevError } from "../local-chain/errors.ts";
+import type { Transaction } from "../protocols/drills.ts";
 import type { Source } from "./source.ts";
 import { createViews } from "./views.ts";
 
@@ -28,12 +29,6 @@ export const BLOCK_S = 12;
 /** The fork has one thread, so a read waits behind all that four nodes have asked, and these may wait for the source. */
 export const FORK_TIMEOUT_MS = 300_000;
 const GAS_MONEY = parseEther("10000");
-
-export interface Transaction {
-  readonly target: string;
-  readonly data: string;
-  readonly value?: bigint | undefined;
-}
 
 export type Fork = Awaited<ReturnType<typeof startFork>>;
 

@@ -9,7 +9,8 @@ import { unanswered } from "../deploy/targets/gate/dao/refusal.ts";
 import { readExistingDao } from "../deploy/targets/gate/dao/check-governor.ts";
 import type { Plan } from "../deploy/engine/plan.ts";
 import { BLOCK_S } from "./chain.ts";
-import type { Fork, Transaction } from "./chain.ts";
+import type { Fork } from "./chain.ts";
+import type { Transaction } from "../protocols/drills.ts";
 
 export interface Proposal {
   readonly id: bigint;

@@ -11,11 +11,11 @@ import { openGate } from "../deploy/targets/gate/open.ts";
 import { readNetworkParameters } from "../deploy/network-parameters.ts";
 import { openDeployment } from "../deploy/targets/pool/open.ts";
 import { skipPast } from "../deploy/targets/gate/past/section.ts";
-import type { Step } from "../deploy/engine/plan.ts";
 import { writeJson } from "../deploy/engine/record.ts";
 import { writeKey } from "../local-chain/members.ts";
 import { DevError } from "../local-chain/errors.ts";
-import type { Fork, Transaction } from "./chain.ts";
+import type { Grant, Transaction } from "../protocols/drills.ts";
+import type { Fork } from "./chain.ts";
 import { LOG_FILE, runBreakwater } from "./commands.ts";
 import { createMembers } from "./nodes.ts";
 import type { ForkMember } from "./nodes.ts";
@@ -46,9 +46,6 @@ export interface Deployed {
   /** Set where a script has deployed. */
   readonly grants?: readonly Grant[];
 }
-
-/** A call with which the pool's owner gives an adapter a role. */
-export type Grant = Pick<Step, "title" | "by" | "to" | "data"> & Partial<Pick<Step, "isDone">>;
 
 interface ProposalFile {
   readonly executor: string;

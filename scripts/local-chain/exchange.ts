@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { Contract, ContractFactory, Interface, ZeroAddress } from "ethers";
 import type { InterfaceAbi, Signer } from "ethers";
 import { DEPTH_SLIPPAGE } from "../../committee/pool/liquidators.ts";
-import type { V3Desk } from "../../../types/ethers-contracts/index.ts";
+import type { V3Desk } from "../../types/ethers-contracts/index.ts";
 import { addressOf } from "../deploy/engine/plan.ts";
 import { LOOP_MODE } from "../simulation/book.ts";
 import type { Books } from "../simulation/pool.ts";

@@ -9,6 +9,7 @@ import { readLoans } from "../live-pool/loans.ts";
 import { requirePool } from "../live-pool/protocol.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
+import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { SHORT_CHAIN } from "./events.ts";
 
@@ -17,7 +18,7 @@ export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): Bo
   const known = new Map<Hex, { readonly hash: Hex; readonly book: Promise<AaveBook | null> }>();
   const read = async (pool: Hex, head: bigint): Promise<AaveBook | null> => {
     const found = await requirePool(pool, (await chain.pin()).at).catch(() => null);
-    if (found?.protocol !== "aave") return null;
+    if (found === null || !PROTOCOLS[found.protocol].hasAaveBook) return null;
     if (!loans && head >= SHORT_CHAIN) {
       say(
         `Add --loans to see what becomes of the loans of ${pool}. The first search for its borrowers can take an hour.`,

@@ -1,4 +1,4 @@
-// What the reserves of all protocols but Aave have in common.
+// What a draft has to know of a lending pool, whatever its protocol.
 import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
@@ -10,8 +10,76 @@ import { readListings } from "../live-pool/protocol.ts";
 import type { Known, KnownPool } from "../live-pool/protocol.ts";
 import { AssessError } from "../live-pool/errors.ts";
 import { linkOf } from "../market-data/symbols.ts";
-import type { NamedFeeds } from "../assess/draft/market.ts";
-import type { Reserve } from "./aave/draft.ts";
+import type { ProtocolName } from "../../committee/pool/protocols.ts";
+import type { Chain } from "../command-line/chain.ts";
+import type { Setting } from "../command-line/values.ts";
+
+/** An eMode in which a reserve is collateral. */
+export interface EMode {
+  readonly id: number;
+  /** Whether new loans may rest on the reserve there. */
+  readonly isOpen: boolean;
+  /** Bit i is set if the reserve with the id i can be borrowed there. */
+  readonly borrowable: bigint;
+}
+
+/** A reserve as it stands. Amounts are in whole tokens, and a cap of 0 is none. */
+export interface Reserve extends Known {
+  readonly id: bigint;
+  readonly decimals: number;
+  readonly ltvBps: number;
+  readonly thresholdBps: number;
+  readonly isActive: boolean;
+  readonly isFrozen: boolean;
+  readonly isLent: boolean;
+  readonly borrowCap: number;
+  readonly supplyCap: number;
+  readonly priceUsd: number;
+  readonly supplied: number;
+  readonly borrowed: number;
+  readonly eModes: readonly EMode[];
+  /** Set where the protocol has no score of liquidity that could stand in for a price. */
+  readonly needsFeed?: boolean;
+  /** Why it takes no policy, in a sentence. */
+  readonly whyLeftOut?: string;
+  /** Why it takes no steward, in a clause. */
+  readonly whyUnsteered?: string;
+  /** Of a vault's collateral, in the tokens that the vault lends. The steward lowers this, and no LTV. */
+  readonly vaultCap?: number;
+}
+
+export interface Market {
+  readonly pool: Hex;
+  readonly protocol: ProtocolName;
+  readonly admin: Hex;
+  readonly reserves: readonly Reserve[];
+  /** The keys that name the market in the parameters. */
+  readonly describe: (guarded: readonly Reserve[]) => object;
+  /** The one asset that the pool lends. The parameters need its feed, although no policy guards it. */
+  readonly lent?: Hex;
+  /** Whether the guardian has a rung that stops only borrowing. A draft lets no score cause more than that. */
+  readonly canStopBorrowing: boolean;
+  /** Set where that rung stops only the assets of the section `lent`, and not all borrowing. */
+  readonly choosesLent?: true;
+  readonly hasDeleverager?: true;
+  /** Whether `--caps` can draft caps that trail usage. */
+  readonly draftsCaps?: true;
+  /** Where a change is dear, a draft keeps only so many of the highest bands. Not for a pool with eModes. */
+  readonly mostBands?: number;
+  /** The strictest rung. */
+  readonly ceiling: "freeze" | "pause";
+}
+
+/** What `--feed` has named. */
+export type NamedFeeds = readonly Setting<Hex>[];
+
+export type ReadMarket = (
+  pool: Hex,
+  found: KnownPool,
+  at: PinnedReader,
+  chain: Chain,
+  named: NamedFeeds,
+) => Promise<Omit<Market, "pool" | "protocol">>;
 
 const readGauge = async (gauge: Gauge, at: PinnedReader): Promise<number> =>
   gauge.read(await ask([gauge.calls], at));

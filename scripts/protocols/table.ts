@@ -1,35 +1,37 @@
-import { aaveMarketAt, onAave } from "./aave/deploy.ts";
-import { requireAaveVersion, sectionsIn } from "./aave/version.ts";
-import type { Chain } from "../deploy/engine/chain.ts";
-import { onComet } from "./comet/deploy.ts";
-import { onCompoundV2 } from "./compound-v2/deploy.ts";
-import { onMetaMorpho, onVaultV2 } from "./morpho/deploy.ts";
-import type { NetworkParameters } from "../deploy/network-parameters.ts";
-import { onOwnProtocol } from "../deploy/targets/own-lender/protocol.ts";
-import type { Plan } from "../deploy/engine/plan.ts";
-import type { Protocol } from "./deploy.ts";
-import { onVenus } from "./venus/deploy.ts";
+import type { z } from "zod";
+import type { ProtocolName } from "../../committee/pool/protocols.ts";
+import { aave } from "./aave/protocol.ts";
+import { comet } from "./comet/protocol.ts";
+import { compoundV2 } from "./compound-v2/protocol.ts";
+import { morpho } from "./morpho/protocol.ts";
+import type { LendingProtocol, MarketKind } from "./protocol.ts";
+import { venus } from "./venus/protocol.ts";
 
-/**
- * The protocol that the parameters name, as it stands on the chain that `reader` reads.
- * @param rpc The same chain, for a protocol whose rules must be tried in a simulation.
- */
-export async function openProtocol(
-  reader: Plan,
-  reviewed: NetworkParameters,
-  deployer: string,
-  rpc?: Chain["rpc"],
-): Promise<Protocol> {
-  const { comet, metaMorpho, morphoVaultV2, ownProtocol, addressesProvider = "", parameters } = reviewed;
-  if (ownProtocol !== undefined) return onOwnProtocol(reader, ownProtocol, reviewed, deployer);
-  if (comet !== undefined) return onComet(reader, comet, reviewed);
-  if (reviewed.compoundV2 !== undefined) return onCompoundV2(reader, reviewed.compoundV2, reviewed, rpc);
-  if (reviewed.venus !== undefined) return onVenus(reader, reviewed.venus, reviewed);
-  if (metaMorpho !== undefined) return onMetaMorpho(reader, metaMorpho, reviewed);
-  if (morphoVaultV2 !== undefined) return onVaultV2(reader, morphoVaultV2.vault, reviewed);
+const TABLE = {
+  aave,
+  comet,
+  compoundV2,
+  venus,
+  morpho,
+};
 
-  const aave = await aaveMarketAt(reader, addressesProvider, reviewed);
-  await requireAaveVersion(reader, addressesProvider, sectionsIn(parameters));
+/** By the name of its reader in committee/pool/. A protocol that has only a reader is deployed by its own script. */
+export const LENDING_PROTOCOLS: Readonly<Partial<Record<ProtocolName, LendingProtocol<object>>>> = TABLE;
 
-  return onAave(reader, { aave, parameters }, deployer);
-}
+type Rows = (typeof TABLE)[keyof typeof TABLE]["markets"];
+type KeysOf<Row> = Row extends object ? keyof Row : never;
+
+type MarketShape = {
+  readonly [Key in KeysOf<Rows>]: z.ZodOptional<
+    Extract<Rows, Record<Key, { schema: z.ZodType }>>[Key]["schema"]
+  >;
+};
+
+/** By the key with which the parameters name such a market. */
+export const MARKET_KINDS: ReadonlyMap<string, MarketKind<unknown>> = new Map(
+  Object.values(TABLE).flatMap(({ markets }) => Object.entries<MarketKind<unknown>>(markets)),
+);
+
+export const MARKET_SHAPE = Object.fromEntries(
+  [...MARKET_KINDS].map(([key, { schema }]) => [key, schema.optional()]),
+) as MarketShape;

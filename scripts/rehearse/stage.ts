@@ -5,7 +5,7 @@ import { addressOf, callOf } from "../deploy/engine/plan.ts";
 import type { Call } from "../deploy/engine/plan.ts";
 import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
 import { RUNG_NAMES } from "../deploy/schemas/policies.ts";
-import type { Transaction } from "../fork/chain.ts";
+import type { Transaction } from "../protocols/drills.ts";
 import { startNodes } from "../fork/clock.ts";
 import type { Clock } from "../fork/clock.ts";
 import type { System } from "../fork/system.ts";

@@ -3,18 +3,12 @@ import { MaxUint256 } from "ethers";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { NATIVE, tokenAbi } from "../../committee/lib/token.ts";
 import type { Loan } from "../../committee/pool/loan.ts";
-import type { ProtocolName } from "../../committee/pool/protocols.ts";
 import { usdOf } from "../../committee/pool/reader.ts";
 import type { Priced } from "../../committee/pool/reader.ts";
 import { usd as formatUsd } from "../report/words.ts";
-import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
-import type { Transaction } from "../fork/chain.ts";
+import type { Lender, SharedMarket, Transaction, UserCalls, VaultLender } from "../protocols/drills.ts";
 import type { System } from "../fork/system.ts";
-import { openAave } from "../protocols/aave/drills.ts";
-import { openComet } from "../protocols/comet/drills.ts";
-import { openCompoundV2 } from "../protocols/compound-v2/drills.ts";
-import { openMorpho } from "../protocols/morpho/drills.ts";
-import type { Lender, SharedMarket, UserCalls, VaultLender } from "../protocols/drills.ts";
+import { LENDING_PROTOCOLS } from "../protocols/table.ts";
 
 /** The first of these that the pool's supply cap allows is pledged. */
 const PLEDGES_USD = [100_000, 10_000, 1_000];
@@ -25,21 +19,18 @@ const TRIED_SHARE = 0.01;
 /** Rounding can leave less than this in a market from which a vault has withdrawn. */
 const DUST_USD = 1;
 
-const LENDERS: Readonly<
-  Partial<Record<ProtocolName, (system: System, deployment: OpenDeployment) => Promise<Lender | VaultLender>>>
-> = {
-  aave: openAave,
-  comet: openComet,
-  compoundV2: openCompoundV2,
-  morpho: openMorpho,
-  venus: openCompoundV2,
-};
-
 /** Null for a pool whose calls are not known here. */
-export async function openLender(system: System): Promise<Lender | VaultLender | null> {
-  const { pool, deployment } = system;
+export async function openLender({
+  fork,
+  market,
+  pool,
+  deployment,
+}: System): Promise<Lender | VaultLender | null> {
+  if (pool === null || deployment === null) return null;
 
-  return (pool && deployment && (await LENDERS[pool.found.protocol]?.(system, deployment))) ?? null;
+  const { protocol } = deployment.input;
+  const site = { fork, protocol, assets: market.assets, lent: pool.found.lent, steps: deployment.plan.steps };
+  return (await LENDING_PROTOCOLS[pool.found.protocol]?.openLender(site)) ?? null;
 }
 
 /** Neither question changes anything. */
@@ -68,8 +59,6 @@ async function findMarket(
   return markets[gaps.indexOf(Math.min(...gaps))];
 }
 
-export type Tester = NonNullable<Awaited<ReturnType<typeof openTester>>>;
-
 /** Dollars count at the pool's prices of the fork's block. */
 export async function openTester(system: System, address = system.fork.accounts.tester.address) {
   const { fork, book, deployment } = system;
@@ -80,21 +69,26 @@ export async function openTester(system: System, address = system.fork.accounts.
   const isVault = "markets" in lender;
   const hasErrorCodes = !isVault && lender.hasErrorCodes === true;
 
-  const works = async (call: Transaction | null): Promise<boolean> => {
-    const answer = call && (await fork.tryCall(address, call));
+  const works = async (call: Transaction | null, from = address): Promise<boolean> => {
+    const answer = call && (await fork.tryCall(from, call));
     return answer !== null && (!hasErrorCodes || answer.length !== 66 || BigInt(answer) === 0n);
   };
 
-  /** The tester then has at least this amount, and the pool may take it. */
-  const provide = async (market: UserCalls, token: Hex, amount: bigint): Promise<boolean> => {
+  /** The holder then has at least this amount, and the pool may take it. */
+  const provide = async (
+    market: UserCalls,
+    token: Hex,
+    amount: bigint,
+    holder = address,
+  ): Promise<boolean> => {
     if (token === NATIVE) return true;
 
     const its = tokenAbi.at(token);
     const spender = market.spenderOf(token);
-    if ((await fork.view(its.allowance(address, spender))) === 0n)
-      await fork.sendAs(address, its.approve(spender, MaxUint256));
+    if ((await fork.view(its.allowance(holder, spender))) === 0n)
+      await fork.sendAs(holder, its.approve(spender, MaxUint256));
 
-    return (await fork.view(its.balanceOf(address))) >= amount || fork.giveTokens(token, address, amount);
+    return (await fork.view(its.balanceOf(holder))) >= amount || fork.giveTokens(token, holder, amount);
   };
 
   /** The largest loan of an asset, if that is more than `leastUsd`. */
@@ -199,10 +193,13 @@ export async function openTester(system: System, address = system.fork.accounts.
         : lender;
       if (market === undefined || !(await provide(market, owed.asset, amount))) return [];
 
+      const payer = market.isRepaidByBorrower ? borrower : address;
+      if (payer !== address && !(await provide(market, owed.asset, amount, payer))) return [];
+
       return [
         {
           borrower,
-          canRepay: () => works(market.repay(owed.asset, amount, borrower)),
+          canRepay: () => works(market.repay(owed.asset, amount, borrower, held.asset), payer),
           canLiquidate: () => works(market.liquidate(owed.asset, amount, borrower, held.asset)),
         },
       ];

@@ -82,7 +82,8 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
   });
 
   it("U4 lets an outdated proposal fail, and gives no dismissed brake its role back", async () => {
-    const [first, second] = ["6", "7"].map((digit) => `0x${digit.repeat(40)}`);
+    const first = `0x${"6".repeat(40)}`;
+    const second = `0x${"7".repeat(40)}`;
     const readProposal = () => (trial.read("deployments/trial/proposal/calls.json") as Calls).calls;
     trial.edit((file) => (file.brake = first));
     await replacing.propose("PauseGuardian");
@@ -106,7 +107,7 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
     trial.edit((file) => (file.brake = DAO));
     expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${DAO} was dismissed`);
 
-    trial.edit((file) => (file.brake = trial.reviewed.brake));
+    trial.edit((file) => Object.assign(file, { brake: trial.reviewed.brake }));
     replacing.name();
     await passTimelock();
   });

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { encodeBytes32String } from "ethers";
+import { addBaselines, findCalmValue } from "../../scripts/deploy/checks/calm-values.ts";
 import { askChain, findFineSteps, roundByAdapter } from "../../scripts/deploy/checks/fine-steps.ts";
 import { CALM, STORM } from "../fixtures/committee/hookRounds.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
@@ -72,6 +73,21 @@ describeRows("Every accepted policy can act", (open, name) => {
         key,
       ).to.deep.equal(isVault(name) ? Array(4).fill(true) : []);
     }
+  });
+
+  it("lets deploy compare a file with the value from before a cut", async () => {
+    const guarded = await open();
+    const key = isVault(name) ? "supplyCap" : "ltvBps";
+    const steered = await steer(guarded, key, 2_00, 2_00);
+    await passHours(steered, STORM, 1);
+
+    const [market] = await addBaselines(guarded.steward, [{ marketId: guarded.markets[0]!.id } as never]);
+    const findCalm = (live: bigint): bigint => findCalmValue(market!, key === "ltvBps" ? "ltv" : key, live);
+    const cut = await steered.read();
+
+    expect(cut).to.be.below(steered.anchor);
+    expect(findCalm(cut)).to.equal(steered.anchor);
+    expect(findCalm(cut - 1n), "another admin's value").to.equal(cut - 1n);
   });
 
   if (name === "cometNext")

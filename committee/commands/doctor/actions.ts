@@ -9,6 +9,7 @@ import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Roster } from "../../chain/roster.ts";
 import { readOptionalViews } from "../../chain/views.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { Doctor } from "./check.ts";
 
 /** A kind of transaction that the node sends, and the gas limit of its smallest one. */
@@ -36,10 +37,6 @@ export const WITNESS_GAS = 100_000n;
 export const FIX_GAS = 250_000n;
 /** The ledger's dearest call: a settlement that walks through 100 rounds of a feed. */
 export const SETTLE_GAS = 1_400_000n;
-/** Compound v3 builds a market's whole implementation for each change. */
-const COMET_CHANGE_GAS = 7_000_000n;
-/** Compound v2 pauses each market by itself. This covers 50 of them. */
-const COMPOUND_V2_RAISE_GAS = 4_000_000n;
 
 const floorsAbi = new Abi([
   "function FREEZE_GAS() view returns (uint256)",
@@ -47,6 +44,9 @@ const floorsAbi = new Abi([
 ]);
 
 const findLargest = (all: readonly bigint[]): bigint => all.reduce((a, b) => (a > b ? a : b), 0n);
+
+const listGasLimits = (pools: Config["pools"], action: "change" | "raise"): readonly bigint[] =>
+  pools.flatMap(({ protocol }) => PROTOCOLS[protocol].gasLimits?.[action] ?? []);
 
 /** The gas limit that leaves an adapter its floor, behind the guardian's two calls that each keep a 64th. */
 const coverFloor = (floor: bigint | null): bigint => (floor === null ? 0n : (33n * floor) / 32n + 200_000n);
@@ -85,7 +85,7 @@ export function listProposalActions({ governors }: ProposalsConfig, members: num
 
 async function listStewardActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {
   const { hooks, pools } = seat.config;
-  const changeGas = pools.some(({ protocol }) => protocol === "comet") ? COMET_CHANGE_GAS : TIGHTEN_GAS;
+  const changeGas = findLargest([TIGHTEN_GAS, ...listGasLimits(pools, "change")]);
   const actions: SentAction[] = [];
 
   if (hooks?.steward !== undefined)
@@ -99,9 +99,7 @@ async function listStewardActions(seat: Seat, signal: AbortSignal): Promise<Sent
 
 async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<SentAction[]> {
   const { hooks, tripwires, pools } = seat.config;
-  const raiseGas = pools.some(({ protocol }) => protocol === "compoundV2" || protocol === "venus")
-    ? COMPOUND_V2_RAISE_GAS
-    : RAISE_GAS;
+  const raiseGas = findLargest([RAISE_GAS, ...listGasLimits(pools, "raise")]);
   const guardian = findGuardian(seat.config);
   const orders = hasActingRule(tripwires) ? [{ name: "an order to freeze", gas: raiseGas }] : [];
   if (guardian === undefined || (hooks === undefined && orders.length === 0)) return orders;

@@ -203,7 +203,7 @@ function createReaderList<Reader>(
       return all;
     } catch (error) {
       // An Aave pool says itself that its protection is unread.
-      if (pools.some(({ protocol }) => protocol === "aave")) return named;
+      if (pools.some(({ protocol }) => PROTOCOLS[protocol].hasAaveBook)) return named;
       throw error;
     }
   };

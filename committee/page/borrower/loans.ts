@@ -98,7 +98,7 @@ export function createPoolReader<Moment extends AtBlock>(
   return async (user: Hex, moment: Moment): Promise<PoolOfBorrower> => {
     const found = await readLoans(user, moment).catch(unread);
     const answer = { pool, protocol, loans: found && found.map(({ state }) => state) };
-    if (protocol !== "aave" || found === null) return answer;
+    if (!PROTOCOLS[protocol].hasAaveBook || found === null) return answer;
 
     const question = deleverager && { deleverager, pool, user, ...moment };
     const assets = found[0]?.state.assets;

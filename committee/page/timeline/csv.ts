@@ -1,12 +1,11 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { formatRow } from "../../lib/csv.ts";
+import type { Cell } from "../../lib/csv.ts";
 import { redact } from "../../lib/secrets.ts";
-import { printable } from "../../lib/words.ts";
 import type { TimelineFilter } from "../../store/timeline.ts";
 import { listEntries } from "./rows.ts";
 import type { Tables } from "./rows.ts";
 import type { TimelineEntry } from "./types.ts";
-
-type Cell = string | number | null | undefined;
 
 const COLUMNS: Readonly<Record<string, (entry: TimelineEntry) => Cell>> = {
   time: ({ time }) => new Date(time * 1_000).toISOString().replace(".000", ""),
@@ -24,19 +23,12 @@ const COLUMNS: Readonly<Record<string, (entry: TimelineEntry) => Cell>> = {
 };
 
 const ROWS_AT_ONCE = 200;
-/** Where a formula could begin. In many countries a spreadsheet splits at semicolons, whatever the quotes say. */
-const FORMULA = /(^|;)(?=[\s"]*[=+\-@＝＋－＠])/g;
 
-function formatCell(cell: Cell): string {
-  if (typeof cell !== "string") return String(cell ?? "");
+function formatLine(entry: TimelineEntry): string {
+  const cells = Object.values(COLUMNS).map((read) => read(entry));
 
-  return `"${printable(cell).replaceAll(FORMULA, "$1'").replaceAll('"', '""')}"`;
+  return `${formatRow(cells, "all")}\r\n`;
 }
-
-const formatLine = (entry: TimelineEntry): string =>
-  `${Object.values(COLUMNS)
-    .map((read) => formatCell(read(entry)))
-    .join()}\r\n`;
 
 /** All downloads share it, so that together they write one part in each turn of the event loop. */
 let turn: Promise<void> = Promise.resolve();

@@ -106,10 +106,9 @@ async function readRung(
   const policy = await readPolicy(guardian.policyOf(id), at);
   if (policy === null) return [];
 
-  // Aave's switches tell every rung, and its adapter takes millions of gas to answer.
   const pool = policy.target;
   const protocol = pools.find((one) => one.pool === pool)?.protocol;
-  if (protocol === "aave") return [];
+  if (protocol !== undefined && PROTOCOLS[protocol].showsEveryRung) return [];
 
   const { current, reason } = await readView(guardian.preview(id), at);
   if (reason === GUARDIAN_ADAPTER_FAILED && protocol === undefined) throw silence(guardian.preview(id));

@@ -25,6 +25,9 @@ export const aave: Protocol = {
   loans: "shared",
   otherNames: /spark/i,
   changeGas: 195_000,
+  hasAaveBook: true,
+  // Its adapter takes millions of gas to answer.
+  showsEveryRung: true,
   countsInUsd: true,
   async stopOf(pool, asset, at) {
     const packed = await readOptionalView(poolAbi.at(pool).getConfiguration(asset), at);

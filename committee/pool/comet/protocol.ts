@@ -36,6 +36,8 @@ export const comet: Protocol = {
   loans: "by-debt",
   otherNames: /compound.?(?:v?3|iii)/i,
   changeGas: 6_000_000,
+  // Each change builds the market's whole implementation.
+  gasLimits: { change: 7_000_000n },
   countsInUsd: false,
   async stopOf(pool, asset, at) {
     const market = cometAbi.at(pool);

@@ -24,6 +24,9 @@ import { describeLifting, isCollateral, isOwnSwitchSet, stopOf } from "./switche
 import { readCompoundV2Usage } from "./usage.ts";
 import { findVenusFeed } from "./venus.ts";
 
+/** Each market is paused by itself. This covers 50 of them. */
+const GAS_LIMITS = { raise: 4_000_000n };
+
 /** A collateral market that holds less can be taken over with a small gift. */
 const NEARLY_EMPTY_USD = 10_000;
 /** With fewer shares in base units, the rounding of one of them is worth stealing, whatever the market holds. */
@@ -52,6 +55,7 @@ export const compoundV2: Protocol = {
   loans: "shared",
   otherNames: /compound.?(?:v?2|ii(?!i))|moonwell|benqi/i,
   changeGas: 220_000,
+  gasLimits: GAS_LIMITS,
   countsInUsd: true,
   stopOf,
   healthOf,
@@ -84,6 +88,7 @@ export const venus: Protocol = {
   loans: "shared",
   otherNames: /venus/i,
   changeGas: 280_000,
+  gasLimits: GAS_LIMITS,
   countsInUsd: true,
   stopOf,
   healthOf,

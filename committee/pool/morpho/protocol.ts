@@ -22,6 +22,7 @@ export const morpho: Protocol = {
   calls: FREE_CALLS,
   loans: "by-pair",
   bonusOf,
+  ownColumns: /lltv|uniquekey/,
   changeGas: 155_000,
   countsInUsd: false,
   // Nobody can stop a market of Morpho Blue.

@@ -10,6 +10,7 @@ import type { PoolReader } from "../../pool/pools.ts";
 import { answersOf, withMuchGas } from "../../pool/probes.ts";
 import type { Ask } from "../../pool/probes.ts";
 import type { Simulation } from "../snapshot.ts";
+import { PROTOCOLS } from "../../pool/protocols.ts";
 import { NoSimulation, openRun } from "./run.ts";
 import type { Payload, Run } from "./run.ts";
 
@@ -68,7 +69,7 @@ async function bookOf(
   block: Block,
   signal: AbortSignal,
 ): Promise<AaveBook | null> {
-  if (reader.config.protocol !== "aave") return null;
+  if (!PROTOCOLS[reader.config.protocol].hasAaveBook) return null;
   const { book } = await reader.read(block, signal);
   return (book?.sources.get(reader.config.pool) as AaveBook | undefined) ?? null;
 }

@@ -39,7 +39,7 @@ const protocolIn = (text: string): Protocol | undefined =>
 /** Some names of columns belong to one protocol. */
 function protocolOfHeader({ threshold, markets }: Layout): Protocol | undefined {
   const names = [threshold, ...markets].map((column) => plainOf(column?.name ?? "")).join(" ");
-  return /lltv|uniquekey/.test(names) ? PROTOCOLS.morpho : protocolIn(names);
+  return Object.values(PROTOCOLS).find(({ ownColumns }) => ownColumns?.test(names)) ?? protocolIn(names);
 }
 
 export function venueReader(layout: Layout, cells: Cells, unnamed: string, rules: Protocol | undefined) {

@@ -11,7 +11,7 @@ import type { Ratios, ScoreHistory } from "./bands.ts";
 import { levelsOf, risksOf, scoresOf } from "./levels.ts";
 import type { Levels } from "./levels.ts";
 import type { Price } from "./prices.ts";
-import type { Reserve } from "../../protocols/aave/draft.ts";
+import type { Reserve } from "../../protocols/draft.ts";
 
 /** What the draft does with a reserve, and why. */
 export interface Choice {

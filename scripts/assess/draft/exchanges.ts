@@ -14,7 +14,7 @@ import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { watchPool } from "../../live-pool/tripwires.ts";
-import type { Reserve } from "../../protocols/aave/draft.ts";
+import type { Reserve } from "../../protocols/draft.ts";
 
 type Sources = TripwireSettings["assets"];
 

@@ -15,8 +15,7 @@ import type { Ratios, ScoreHistory } from "./bands.ts";
 import type { Choice } from "./choices.ts";
 import type { SecondPrices } from "./exchanges.ts";
 import { lendingOf } from "./lending.ts";
-import type { Market } from "./market.ts";
-import type { Reserve } from "../../protocols/aave/draft.ts";
+import type { Market, Reserve } from "../../protocols/draft.ts";
 
 /** What only people know, or what the options say. */
 export interface Decided {
@@ -63,7 +62,6 @@ export const quorumOf = (members: number): number => 2 * faultsOf(members) + 1;
 export async function fileOf(choices: readonly Choice[], decided: Decided): Promise<object> {
   const example = await readExample();
   const { market, members, bond, brake } = decided;
-  const isAave = market.protocol === "aave";
   const faults = faultsOf(members.length);
   const quorum = quorumOf(members.length);
   const section = <Entry>(entryOf: (choice: Choice) => Entry | false) => {
@@ -108,7 +106,9 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
       return isIn(one) && { market: followed, ...guardian(levels) };
     }),
     ...(lent.length > 0 && { lent }),
-    ...(isAave && { deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)) }),
+    ...(market.hasDeleverager && {
+      deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)),
+    }),
     ...(decided.withCaps && { caps: section((one) => isIn(one) && capsOf(one)) }),
     ...(Object.keys(pegs).length > 0 && { pegs }),
     ...(Object.keys(liquidity).length > 0 && { liquidity }),

@@ -1,7 +1,7 @@
 import { DOLLAR } from "../../../committee/scoring/scores/pool/types.ts";
 import { linkOf } from "../../market-data/symbols.ts";
 import type { Choice } from "./choices.ts";
-import type { Market } from "./market.ts";
+import type { Market } from "../../protocols/draft.ts";
 
 const lendsDollars = ({ role, reserve: { name, isLent, isFrozen, priceUsd } }: Choice): boolean =>
   role !== "left out" && isLent && !isFrozen && linkOf(name, priceUsd).follows === DOLLAR;
@@ -15,11 +15,11 @@ const suppliedUsdOf = ({ reserve }: Choice): number => reserve.supplied * reserv
  */
 export function lendingOf(
   choices: readonly Choice[],
-  market?: Pick<Market, "protocol" | "canStopBorrowing">,
+  market?: Pick<Market, "choosesLent" | "canStopBorrowing">,
 ): { lent: string[]; main: Choice | undefined } {
   const scored = choices.filter(({ scores }) => scores !== undefined);
   const [largest] = scored.sort((a, b) => suppliedUsdOf(b) - suppliedUsdOf(a));
-  if (market !== undefined && market.protocol !== "aave")
+  if (market !== undefined && market.choosesLent !== true)
     return { lent: [], main: market.canStopBorrowing ? largest : undefined };
 
   const lent = choices.filter(lendsDollars).map(({ reserve }) => reserve.name);

@@ -22,7 +22,7 @@ import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";
 import { readAnyMarket } from "./read-market.ts";
 import { readPrices } from "./prices.ts";
-import type { Reserve } from "../../protocols/aave/draft.ts";
+import type { Reserve } from "../../protocols/draft.ts";
 
 /** Bonds are held in the first of these that the market lists. */
 const BOND_TOKENS = ["USDC", "DAI", "USDT", "WETH"];
@@ -68,7 +68,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     throw new AssessError(`There is no contract at ${address} on chain ${chainId}: check --pool and --rpc.`);
   const market = await readAnyMarket(address, at, chain, options.feed);
   const { pool, admin, reserves } = market;
-  if (options.caps && market.protocol !== "aave")
+  if (options.caps && market.draftsCaps !== true)
     throw new AssessError(
       "--caps drafts for Aave v3 only: leave it away, and see docs/hooks.md for other pools.",
     );
@@ -171,7 +171,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
       members.length === 0 &&
         "It has no members yet: list four to six in committee.members, or draft again with their member.json files.",
       options.dao === undefined &&
-        `The DAO is taken to be ${market.protocol === "aave" ? "Aave" : "the pool"}'s admin ${getAddress(dao)}; --dao names another.`,
+        `The DAO is taken to be the pool's admin ${getAddress(dao)}; --dao names another.`,
       brake === undefined &&
         "It has no brake, so stopping anything takes the timelock's delay; --brake names one.",
       options.bond === undefined && `Bonds are held in ${bond.name}; --bond names another reserve.`,

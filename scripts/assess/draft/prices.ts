@@ -16,7 +16,7 @@ import { AssessError } from "../../live-pool/errors.ts";
 import { seriesOf } from "../../market-data/symbols.ts";
 import { forecastHistory, risksOf, scoresOf } from "./levels.ts";
 import type { Forecasts, History } from "./levels.ts";
-import type { Reserve } from "../../protocols/aave/draft.ts";
+import type { Reserve } from "../../protocols/draft.ts";
 
 /** A year of scores from a feed, two from a folder, and what the models read before the first. */
 export const [FEED_HOURS, DATA_HOURS] = [365, 730].map(

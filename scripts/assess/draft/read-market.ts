@@ -1,5 +1,4 @@
 // Reads a pool for a draft, with the reader of its protocol.
-import { getAddress } from "ethers";
 import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { providerAbi } from "../../../committee/pool/aave/abi.ts";
@@ -7,32 +6,8 @@ import { addressAt } from "../../../committee/pool/gauge.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { requirePool } from "../../live-pool/protocol.ts";
 import { AssessError } from "../../live-pool/errors.ts";
-import type { Market, NamedFeeds, ReadMarket } from "./market.ts";
-import { readCometMarket } from "../../protocols/comet/draft.ts";
-import { readCompoundV2Market } from "../../protocols/compound-v2/draft.ts";
-import { readMorphoMarket } from "../../protocols/morpho/draft.ts";
-import { readMarket as readAaveMarket } from "../../protocols/aave/draft.ts";
-
-const readAave: ReadMarket = async (pool, _, at) => {
-  const { provider, admin, reserves } = await readAaveMarket(pool, at);
-
-  return {
-    admin,
-    reserves,
-    describe: () => ({ addressesProvider: getAddress(provider) }),
-    canStopBorrowing: true,
-    ceiling: "pause",
-  };
-};
-
-/** A protocol that somebody has added to the readers has no row here. */
-const READERS: Readonly<Partial<Record<string, ReadMarket>>> = {
-  aave: readAave,
-  comet: readCometMarket,
-  compoundV2: readCompoundV2Market,
-  venus: readCompoundV2Market,
-  morpho: readMorphoMarket,
-};
+import type { Market, NamedFeeds } from "../../protocols/draft.ts";
+import { LENDING_PROTOCOLS } from "../../protocols/table.ts";
 
 /** The pool that an address means. Aave's may also be named by its addresses provider. */
 const resolvePool = async (address: Hex, at: PinnedReader): Promise<Hex> =>
@@ -47,7 +22,7 @@ export async function readAnyMarket(
   const pool = await resolvePool(address, at);
   const found = await requirePool(pool, at);
 
-  const read = READERS[found.protocol];
+  const read = LENDING_PROTOCOLS[found.protocol]?.draft;
   if (read === undefined)
     throw new AssessError(
       `--parameters cannot draft for a ${found.title}: draft each asset with --bands, as docs/your-own-market.md shows.`,

@@ -4,7 +4,7 @@ import { ADDRESS, FILE, text, whole } from "../../../committee/lib/command-line/
 import type { ValueKind } from "../../../committee/lib/command-line/values.ts";
 import { runCommand } from "../../command-line/run.ts";
 import { compileFor } from "../../command-line/compile-for.ts";
-import { URL_OF_ENDPOINT } from "../../command-line/values.ts";
+import { KEY, URL_OF_ENDPOINT } from "../../command-line/values.ts";
 
 // Nothing here needs a package: the help works before any is installed.
 

@@ -1,3 +1,4 @@
+import { getAddress } from "ethers";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { tokenAbi } from "../../../committee/lib/token.ts";
 import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
@@ -13,27 +14,7 @@ import {
 import { readListings, requirePool } from "../../live-pool/protocol.ts";
 import type { Known } from "../../live-pool/protocol.ts";
 import { AssessError } from "../../live-pool/errors.ts";
-
-/** An eMode in which a reserve is collateral. */
-export interface EMode {
-  readonly id: number;
-  /** Whether new loans may rest on the reserve there. */
-  readonly isOpen: boolean;
-  /** Bit i is set if the reserve with the id i can be borrowed there. */
-  readonly borrowable: bigint;
-}
-
-/** A reserve as it stands. Amounts are in whole tokens, and a cap of 0 is none. Aave's have none of the optional fields. */
-export type Reserve = Awaited<ReturnType<typeof readReserve>> & {
-  /** Set where the protocol has no score of liquidity that could stand in for a price. */
-  readonly needsFeed?: boolean;
-  /** Why it takes no policy, in a sentence. */
-  readonly whyLeftOut?: string;
-  /** Why it takes no steward, in a clause. */
-  readonly whyUnsteered?: string;
-  /** Of a vault's collateral, in the tokens that the vault lends. The steward lowers this, and no LTV. */
-  readonly vaultCap?: number;
-};
+import type { EMode, ReadMarket, Reserve } from "../draft.ts";
 
 type Category = Readonly<Record<"collateral" | "borrowable" | "closed", bigint> & { id: number }>;
 
@@ -77,7 +58,7 @@ async function readReserve(
   known: Known,
   { pool, oracle, categories }: { pool: Hex; oracle: Hex; categories: readonly Category[] },
   at: PinnedReader,
-) {
+): Promise<Reserve> {
   const { configuration, id, aToken, debtToken } = await readView(
     poolAbi.at(pool).getReserveData(known.token),
     at,
@@ -108,3 +89,18 @@ async function readReserve(
       .map(({ id: number, closed, borrowable }): EMode => ({ id: number, isOpen: !has(closed), borrowable })),
   };
 }
+
+export const readAaveMarket: ReadMarket = async (pool, _, at) => {
+  const { provider, admin, reserves } = await readMarket(pool, at);
+
+  return {
+    admin,
+    reserves,
+    describe: () => ({ addressesProvider: getAddress(provider) }),
+    canStopBorrowing: true,
+    choosesLent: true,
+    hasDeleverager: true,
+    draftsCaps: true,
+    ceiling: "pause",
+  };
+};

@@ -10,10 +10,7 @@ import {
 } from "../../../committee/pool/aave/abi.ts";
 import type { Configuration } from "../../../committee/pool/aave/abi.ts";
 import { readOptionalViews } from "../../../committee/chain/views.ts";
-import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
-import type { Transaction } from "../../fork/chain.ts";
-import type { System } from "../../fork/system.ts";
-import type { Lender, Setting } from "../drills.ts";
+import type { DrillSite, Lender, Setting, Transaction } from "../drills.ts";
 
 const ABI = new Abi([
   "function addPoolAdmin(address admin)",
@@ -33,8 +30,8 @@ const ABI = new Abi([
 ]);
 const VARIABLE_RATE = 2;
 
-export async function openAave({ fork, market }: System, { input }: OpenDeployment): Promise<Lender> {
-  const { target, address, admin } = input.protocol;
+export async function openAave({ fork, assets, protocol }: DrillSite): Promise<Lender> {
+  const { target, address, admin } = protocol;
   const pool = ABI.at(target);
   const reader = poolAbi.at(target);
   const configuratorAddress = await fork.view(providerAbi.at(address).getPoolConfigurator());
@@ -105,7 +102,7 @@ export async function openAave({ fork, market }: System, { input }: OpenDeployme
       const eModes = EMODES.filter((_, place) => (terms[place]?.threshold ?? 0n) > 0n);
 
       return (
-        await Promise.all(market.assets.map(({ symbol, token }) => listOfAsset(symbol, token, eModes)))
+        await Promise.all(assets.map(({ symbol, token }) => listOfAsset(symbol, token, eModes)))
       ).flat();
     },
   };

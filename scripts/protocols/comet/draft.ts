@@ -11,8 +11,7 @@ import { inBps } from "../../../committee/pool/probes.ts";
 import { COMPOUND_CONFIGURATORS } from "../../../committee/proposals/decode/functions.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { AssessError } from "../../live-pool/errors.ts";
-import type { ReadMarket } from "../../assess/draft/market.ts";
-import type { Reserve } from "../aave/draft.ts";
+import type { ReadMarket, Reserve } from "../draft.ts";
 import { listPlainReserves, readHeld } from "../draft.ts";
 
 const ABI = new Abi([

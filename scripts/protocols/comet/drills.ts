@@ -4,15 +4,16 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { cometAbi, settingsAbi } from "../../../committee/pool/comet/abi.ts";
 import { OF_POOL, flagsAbi, listBits } from "../../../committee/pool/comet/fine-pauses.ts";
-import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { addressOf } from "../../deploy/engine/plan.ts";
-import type { System } from "../../fork/system.ts";
-import type { Lender, Setting } from "../drills.ts";
+import type { DrillSite, Lender, Setting, UndoGrant } from "../drills.ts";
+import { undoByTable } from "../grants.ts";
 
 const ABI = new Abi([
   "function absorb(address absorber, address[] accounts)",
   "function deployAndUpgradeTo(address configurator, address comet)",
   "function pause(bool supply, bool transfer, bool withdraw, bool absorb, bool buy)",
+  "function pauseGuardian() view returns (address)",
+  "function setPauseGuardian(address comet, address guardian)",
   "function supply(address asset, uint256 amount)",
   "function supplyTo(address receiver, address asset, uint256 amount)",
   "function updateAssetBorrowCollateralFactor(address comet, address asset, uint64 factor)",
@@ -36,8 +37,8 @@ const FLAGS = [
   "isBuyPaused",
 ] as const;
 
-export function openComet({ fork, market, pool }: System, { input }: OpenDeployment): Promise<Lender> {
-  const { target, contracts } = input.protocol;
+export function openComet({ fork, assets, lent, protocol }: DrillSite): Promise<Lender> {
+  const { target, contracts } = protocol;
   const [configurator = "", proxyAdmin = ""] = [contracts["Configurator"], contracts["ProxyAdmin"]].map(
     (one) => one && addressOf(one),
   );
@@ -74,7 +75,7 @@ export function openComet({ fork, market, pool }: System, { input }: OpenDeploym
       ),
   };
 
-  const terms = market.assets.flatMap(({ symbol, token }) =>
+  const terms = assets.flatMap(({ symbol, token }) =>
     Object.entries(SETTERS).map(([key, [words, setter]]): Setting<bigint> => ({
       name: `${words} of ${symbol}`,
       read: async () =>
@@ -88,12 +89,25 @@ export function openComet({ fork, market, pool }: System, { input }: OpenDeploym
 
   return Promise.resolve({
     spenderOf: () => target,
-    pledge: (token, amount) => (token === pool?.found.lent ? [] : [comet.supply(token, amount)]),
+    pledge: (token, amount) => (token === lent ? [] : [comet.supply(token, amount)]),
     // Withdrawing a collateral would be no loan.
-    borrow: (token, amount) => (token === pool?.found.lent ? comet.withdraw(token, amount) : null),
+    borrow: (token, amount) => (token === lent ? comet.withdraw(token, amount) : null),
     repay: (token, amount, borrower) => comet.supplyTo(borrower, token, amount),
-    liquidate: (_token, _amount, borrower) => comet.absorb(fork.accounts.tester.address, [borrower]),
+    liquidate: (_token, _amount, borrower) => comet.absorb(protocol.admin, [borrower]),
     ownersRights: [],
     listSettings: () => Promise.resolve([...flags, ...finePauses, deactivations, ...terms]),
   });
 }
+
+const undoPlainGrant = undoByTable({
+  // It brings into force what the call before it has staged.
+  opposites: { "deployAndUpgradeTo(address,address)": "deployAndUpgradeTo(address,address)" },
+  seats: { "setMarketAdminPermissionChecker(address)": "marketAdminPermissionChecker()" },
+});
+
+export const undoCometGrant: UndoGrant = async (grant, fork) => {
+  if (!grant.data.startsWith(ABI.selectorOf("setPauseGuardian"))) return undoPlainGrant(grant, fork);
+
+  const comet = String(ABI.parseTransaction(grant)?.args[0]);
+  return [ABI.at(grant.to).setPauseGuardian(comet, await fork.viewOnSource(ABI.at(comet).pauseGuardian()))];
+};

@@ -10,8 +10,7 @@ import { stopOf } from "../../../committee/pool/compound-v2/switches.ts";
 import { addressAt } from "../../../committee/pool/gauge.ts";
 import { inBps } from "../../../committee/pool/probes.ts";
 import { COMPTROLLER } from "./pool.ts";
-import type { ReadMarket } from "../../assess/draft/market.ts";
-import type { EMode, Reserve } from "../aave/draft.ts";
+import type { EMode, ReadMarket, Reserve } from "../draft.ts";
 import { listPlainReserves } from "../draft.ts";
 
 export const readCompoundV2Market: ReadMarket = async (pool, found, at) => {

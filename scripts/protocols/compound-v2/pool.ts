@@ -2,9 +2,8 @@
 import { getAddress, ZeroAddress } from "ethers";
 import { z } from "zod";
 import { Abi } from "../../../committee/lib/calls.ts";
-import { address as anyAddress } from "../../../committee/lib/schema.ts";
 import { NATIVE as LOWER_CASE_NATIVE, tokenAbi } from "../../../committee/lib/token.ts";
-import { addressFrom, answerOf, named } from "../../deploy/checks/listings.ts";
+import { addressFrom, addressSchema as address, answerOf, named } from "../../deploy/checks/listings.ts";
 import type { Reviewed } from "../../deploy/checks/listings.ts";
 import { ParametersError } from "../../deploy/parameters.ts";
 import type { Plan } from "../../deploy/engine/plan.ts";
@@ -49,8 +48,6 @@ export const MARKET = new Abi([
 
 /** The chain's own currency, with its checksum, as the parameters have addresses. */
 export const NATIVE = getAddress(LOWER_CASE_NATIVE);
-
-const address = anyAddress.transform(getAddress);
 
 /** `compoundV2` in the parameters. The three guardians keep their powers through the adapters. */
 export const compoundV2Schema = z.strictObject({

@@ -6,8 +6,7 @@ import { capIdOf } from "../../../committee/pool/morpho/caps.ts";
 import { readVault } from "../../../committee/pool/morpho/vault.ts";
 import type { VaultMarket } from "../../../committee/pool/morpho/vault.ts";
 import { inBps } from "../../../committee/pool/probes.ts";
-import type { ReadMarket } from "../../assess/draft/market.ts";
-import type { Reserve } from "../aave/draft.ts";
+import type { ReadMarket, Reserve } from "../draft.ts";
 import { listPlainReserves, readHeld } from "../draft.ts";
 
 /** Morpho Blue has only a liquidation threshold. The score is that of a loan at this share of it, as in the example. */

@@ -5,12 +5,9 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import { blueAbi } from "../../../committee/pool/morpho/abi.ts";
 import { askVault } from "../../../committee/pool/morpho/vault.ts";
 import type { Vault, VaultMarket } from "../../../committee/pool/morpho/vault.ts";
-import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { DevError } from "../../local-chain/errors.ts";
-import type { Fork } from "../../fork/chain.ts";
-import type { System } from "../../fork/system.ts";
+import type { DrillSite, Fork, SharedMarket, VaultLender } from "../drills.ts";
 import { openMetaMorphoOwner, openVaultV2Owner } from "./owner.ts";
-import type { SharedMarket, VaultLender } from "../drills.ts";
 
 const ABI = new Abi([
   "function borrow((address, address, address, address, uint256) market, uint256 assets, uint256 shares, address onBehalf, address receiver)",
@@ -27,6 +24,9 @@ const REMEDIES = {
   1: "A freeze withdraws only into an idle market: give the vault one with a cap larger than the vault.",
   2: "The freeze's withdrawal failed or ran out of gas, so somebody must call the adapter's withdrawIdle.",
 };
+
+const NOTE =
+  "Only the vault's own money is counted, because nobody can stop a market of Morpho Blue. What was lent before stays at risk, and a MetaMorpho vault's shareholders can still use a wrong price.";
 
 const toAssets = (shares: bigint, allAssets: bigint, allShares: bigint): bigint =>
   (shares * (allAssets + VIRTUAL_ASSETS)) / (allShares + VIRTUAL_SHARES);
@@ -87,18 +87,19 @@ async function openMarket(
   };
 }
 
-export async function openMorpho(system: System, { input }: OpenDeployment): Promise<VaultLender> {
-  const { fork } = system;
-  const address = lowerHex(input.protocol.target);
+export async function openMorpho(site: DrillSite): Promise<VaultLender> {
+  const { fork, protocol } = site;
+  const address = lowerHex(protocol.target);
   const vault = await requireVault(fork, address);
 
   return {
     ...(vault.version === 1
-      ? openMetaMorphoOwner(system, address, vault)
-      : openVaultV2Owner(system, address, input.protocol.admin)),
+      ? openMetaMorphoOwner(site, address, vault)
+      : openVaultV2Owner(site, address, protocol.admin)),
     lent: vault.token,
     markets: await Promise.all(vault.markets.map((market) => openMarket(fork, address, vault, market))),
     hasUnknownMarkets: vault.unread.length > 0,
+    note: NOTE,
     remedy: REMEDIES[vault.version],
   };
 }

@@ -5,9 +5,7 @@ import type { View } from "../../../committee/lib/calls.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { blueAbi, vaultAbi } from "../../../committee/pool/morpho/abi.ts";
 import type { Vault, VaultMarket } from "../../../committee/pool/morpho/vault.ts";
-import type { Fork } from "../../fork/chain.ts";
-import type { System } from "../../fork/system.ts";
-import type { OwnerCalls, Setting } from "../drills.ts";
+import type { DrillSite, Fork, OwnerCalls, Setting } from "../drills.ts";
 
 const META_MORPHO = new Abi([
   "function acceptCap((address, address, address, address, uint256) market)",
@@ -36,7 +34,7 @@ async function readList(
 }
 
 export function openMetaMorphoOwner(
-  { fork, market }: System,
+  { fork, assets }: DrillSite,
   address: Hex,
   { morpho, markets }: Vault,
 ): OwnerCalls {
@@ -44,7 +42,7 @@ export function openMetaMorphoOwner(
   const readCap = async (id: Hex): Promise<bigint> => (await fork.view(vaultAbi.at(address).config(id))).cap;
 
   const toCap = ({ id, collateral }: VaultMarket): Setting<bigint> => {
-    const symbol = market.assets.find(({ token }) => token === collateral)?.symbol ?? collateral;
+    const symbol = assets.find(({ token }) => token === collateral)?.symbol ?? collateral;
     const hasSeveral = markets.filter((one) => one.collateral === collateral).length > 1;
 
     return {
@@ -78,7 +76,7 @@ export function openMetaMorphoOwner(
   };
 }
 
-export function openVaultV2Owner({ fork, market }: System, address: Hex, owner: string): OwnerCalls {
+export function openVaultV2Owner({ fork, assets }: DrillSite, address: Hex, owner: string): OwnerCalls {
   const vault = { ...vaultAbi.at(address), ...VAULT_V2.at(address) };
 
   const toCap = (name: string, kind: "collateralToken" | "this", subject: Hex): Setting<bigint> => {
@@ -105,7 +103,7 @@ export function openVaultV2Owner({ fork, market }: System, address: Hex, owner: 
       const routes = await readList(fork, vault.adaptersLength(), vault.adapters);
 
       return [
-        ...market.assets.map(({ symbol, token }) => toCap(symbol, "collateralToken", token)),
+        ...assets.map(({ symbol, token }) => toCap(symbol, "collateralToken", token)),
         ...routes.map((route) => toCap(`the route ${route}`, "this", route)),
       ];
     },

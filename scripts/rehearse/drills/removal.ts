@@ -6,13 +6,14 @@ import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
-import { listRevocations } from "../../protocols/grants.ts";
+import { undoCommonGrant } from "../../protocols/grants.ts";
 import { openLender } from "../tester.ts";
-import type { Setting } from "../../protocols/drills.ts";
+import type { Grant, Setting, Transaction } from "../../protocols/drills.ts";
 import { NO_POOL, isolate, listLadders, raise, readTerms, toTransaction } from "../stage.ts";
 import type { Terms } from "../stage.ts";
 import { notRun } from "../types.ts";
 import type { Findings } from "../types.ts";
+import { LENDING_PROTOCOLS } from "../../protocols/table.ts";
 
 /** In the order of the contracts' `Parameter`. */
 const PARAMETERS = ["ltvBps", "liquidationThresholdBps", "supplyCap", "borrowCap"] as const;
@@ -101,6 +102,16 @@ async function findWorking(system: System, deployment: OpenDeployment): Promise<
   }
 
   return working;
+}
+
+/** Null for a call that is not understood. One's own lender may be a fork of any protocol, so each is asked. */
+async function listRevocations({ fork }: System, grant: Grant): Promise<readonly Transaction[] | null> {
+  for (const { undoGrant } of Object.values(LENDING_PROTOCOLS)) {
+    const calls = await undoGrant(grant, fork);
+    if (calls !== null) return calls;
+  }
+
+  return undoCommonGrant(grant, fork);
 }
 
 async function revoke(system: System): Promise<void> {

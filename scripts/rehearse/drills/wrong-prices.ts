@@ -19,9 +19,6 @@ const STUCK_FALL = 0.4;
 /** A pool that overprices an asset by less than this has not followed the wrong feed. */
 const CONTAINED = 1.05;
 
-const VAULT_NOTE =
-  "Only the vault's own money is counted, because nobody can stop a market of Morpho Blue. What was lent before stays at risk, and a MetaMorpho vault's shareholders can still use a wrong price.";
-
 const TRIPLED: Fault = {
   name: "tripled-price",
   worth: 1,
@@ -174,6 +171,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
   }
 
   const trials = await tryEachFeed(system, open, fault);
+  const lender = await openLender(system);
 
   return {
     summary:
@@ -194,7 +192,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
       "Only assets that have a guardian's policy, and whose price the fork can move, are tried, and of a price that rests on several feeds only one. A rate to the coin that the models read cannot be stuck. Assets with one feed go wrong together, and on the fork each of their orders takes a block.",
       "On the fork every rule orders a freeze. On a real chain each member chooses that in node.json, and a rule only alerts by default. A feed stands in for an asset's exchanges, and no reference price lags, so the blocks are a best case.",
       "The collateral was supplied before the price went wrong, and borrows outside e-modes. It is not measured where a supply cap is full, where the fork cannot make the token, or where the pool refused a small loan against it.",
-      ...(pool.found.protocol === "morpho" ? [VAULT_NOTE] : []),
+      ...(lender !== null && "note" in lender ? [lender.note] : []),
     ],
     table: { head: ["asset", "frozen", "could still be borrowed"], rows: trials.map(toRow) },
     figures: { trials },

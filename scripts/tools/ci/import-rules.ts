@@ -22,6 +22,9 @@ export const LAYERS = [
   "main",
 ];
 
+/** The folders of scripts/ that hold one command, or a few that belong together. All others hold what commands share. */
+const COMMANDS = ["assess", "demo", "deploy/commands", "dev", "init", "judge", "proposals", "rehearse"];
+
 /** The manual of an earlier release uses these files, so they stay, and forward to the folder beside each. */
 const FORWARDERS = new Map([
   ["committee/market/chain-reader.ts", "chain/"],
@@ -60,6 +63,13 @@ const layerOf = (file: string): string => /^committee\/([^/.]+)/.exec(file)?.[1]
 
 const jobOf = (file: string): string | undefined => /^committee\/jobs\/([^/]+)/.exec(file)?.[1];
 
+const commandOf = (file: string): string | undefined =>
+  COMMANDS.find((folder) => isIn(file, `scripts/${folder}`));
+
+/** The files in scripts/ itself start the commands, and the web app shows a demo's recording and the panel of `dev`. */
+const mayImportCommands = (file: string): boolean =>
+  dirname(file) === "scripts" || isIn(file, "app", "scripts/tools", "test");
+
 /** These rules hold for types too. */
 function findFaultBetweenParts({ from, to }: Import): string | null {
   if (isProduct(from) && isIn(to, "research", "scripts/tools")) {
@@ -75,8 +85,9 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
     return `This file only forwards for earlier releases: import from ${forwardedTo}.`;
   }
 
-  if (isIn(from, "research", "scripts/simulation") && isIn(to, "scripts/demo")) {
-    return "What the demo shares belongs in scripts/simulation/.";
+  const command = commandOf(to);
+  if (command !== undefined && command !== commandOf(from) && !mayImportCommands(from)) {
+    return `Only its own command imports scripts/${command}/: move what others need into a folder that is named for it.`;
   }
   if (
     isProposalRule(from) &&

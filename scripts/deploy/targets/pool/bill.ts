@@ -10,6 +10,7 @@ import type { Workload } from "../../../../committee/node/bill/gas.ts";
 import { describeMonthlyRequests, readBlockTime } from "../../../../committee/node/bill/requests.ts";
 import type { RequestSetup } from "../../../../committee/node/bill/requests.ts";
 import type { Chain } from "../../engine/chain.ts";
+import { DEFAULT_PROTOCOL } from "../../../../committee/pool/protocols.ts";
 import type { OpenDeployment } from "./open.ts";
 import type { Protocol } from "../../../protocols/deploy.ts";
 
@@ -18,7 +19,7 @@ export const estimateChangeGas = ({
   reader,
   isDeployedByScript,
 }: Pick<Protocol, "reader" | "isDeployedByScript">): number =>
-  findChangeGas(reader ?? (isDeployedByScript ? undefined : "aave"));
+  findChangeGas(reader ?? (isDeployedByScript ? undefined : DEFAULT_PROTOCOL));
 
 /** The whole committee's gas in a calm round. */
 export function estimateCommitteeGas({

@@ -1,4 +1,7 @@
 import { getAddress } from "ethers";
+import type { NetworkParameters } from "../../network-parameters.ts";
+import type { Chain } from "../../engine/chain.ts";
+import { onOwnProtocol } from "../own-lender/protocol.ts";
 import { planOnProtocol } from "./plan.ts";
 import type { AnyBreakwater } from "./plan.ts";
 import { openCanceller } from "../gate/canceller/open.ts";
@@ -10,7 +13,7 @@ import { ParametersError } from "../../parameters.ts";
 import { Plan, addressOf } from "../../engine/plan.ts";
 import type { RenewedContract, Step } from "../../engine/plan.ts";
 import type { Protocol } from "../../../protocols/deploy.ts";
-import { openProtocol } from "../../../protocols/table.ts";
+import { MARKET_KINDS } from "../../../protocols/table.ts";
 import { listCancellers, namesAnyOf, openRecord } from "../../engine/record.ts";
 import { readStandingContracts } from "../replacement/standing.ts";
 import type { Replacement } from "../replacement/standing.ts";
@@ -141,6 +144,29 @@ export const openDeployment = async (
     ],
   };
 };
+
+/**
+ * The protocol that the parameters name, as it stands on the chain that `reader` reads.
+ * @param rpc The same chain, for a protocol whose rules must be tried in a simulation.
+ */
+export async function openProtocol(
+  reader: Plan,
+  reviewed: NetworkParameters,
+  deployer: string,
+  rpc?: Chain["rpc"],
+): Promise<Protocol> {
+  if (reviewed.ownProtocol !== undefined)
+    return onOwnProtocol(reader, reviewed.ownProtocol, reviewed, deployer);
+
+  for (const [key, kind] of MARKET_KINDS) {
+    const value = reviewed[key as keyof NetworkParameters];
+    if (value !== undefined) return kind.open(reader, value, reviewed, { deployer, rpc });
+  }
+
+  throw new ParametersError(
+    `The parameters of ${reviewed.name} name no market: add one, such as "addressesProvider".`,
+  );
+}
 
 async function planSuccessors(
   replacements: readonly Replacement[],
