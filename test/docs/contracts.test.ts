@@ -6,7 +6,8 @@ import { listDeployableSources } from "../../scripts/tools/releases/contracts.ts
 describe("contracts/README.md", () => {
   it("has each deployable contract in one row of its table, and no other", () => {
     const readme = readFileSync(`${import.meta.dirname}/../../contracts/README.md`, "utf8");
-    const firstCells = readme.match(/^\| `[^|]+/gm)!.join();
+    const [table] = /^\| contracts [^]*?\n\n/m.exec(readme)!;
+    const firstCells = table.match(/^\| `[^|]+/gm)!.join();
     const listed = [...firstCells.matchAll(/`(\w+)`/g)].map(([, name]) => name);
 
     expect(listed.sort()).to.deep.equal(
