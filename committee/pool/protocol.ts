@@ -93,6 +93,9 @@ export interface Listings {
         reopening: Reopening,
       ) => Promise<bigint | null>)
     | undefined;
+  /** Whether such a lifting of the asset waits or is in force. */
+  readonly hasRaise?:
+    ((asset: Hex, rpc: Pick<Rpc, "send" | "head">, at: PinnedReader) => Promise<boolean>) | undefined;
   /** The accounts that may submit such a lifting. */
   readonly listSubmitters?: ((at: PinnedReader) => Promise<readonly Hex[]>) | undefined;
   /**

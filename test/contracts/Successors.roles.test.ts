@@ -40,7 +40,7 @@ async function aReplacement([name, nextName, listArguments]: (typeof KINDS)[numb
   const first = listArguments(world);
 
   const links = Object.entries<unknown>(libraries).map(async ([id, library]) => {
-    return [id, await ethers.resolveAddress(library as BaseContract)] as const;
+    return [id.split(":").at(-1)!, await ethers.resolveAddress(library as BaseContract)] as const;
   });
   const args = [...first, admin, brake];
   const deployed: BaseContract = await (release === undefined

@@ -1,9 +1,11 @@
 import { expect } from "chai";
+import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { addTimelock, startNode } from "./incidents.ts";
-import { readAlertsLifting, sendLines } from "./owner.ts";
+import { encodeLines, prepareLines, readAlertsLifting, sendLines } from "./owner.ts";
 import { succeeds } from "./row.ts";
 import { describeRows } from "./suite.ts";
+import type { WorldOf } from "./suite.ts";
 
 describeRows("Only a decision about that asset, made after its gap appeared, accepts a gap", (open, name) => {
   it("W6 lends nothing against an asset that fell while another's lifting waited, until its own is decided", async () => {
@@ -33,6 +35,76 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
 
     expect([await guarded.readRung(1), ...node.refused]).to.deep.equal([RUNG.none]);
   });
+
+  it("W6 accepts no gap by a later vote about another asset", async () => {
+    const guarded = await open();
+    const vote = await addTimelock(guarded, "OpenZeppelin");
+    const node = await startNode(guarded);
+
+    await node.setMarket(0, 0.3);
+    await node.setMarket(1, 0.3);
+    const liftFirst = await vote(0);
+    await liftFirst();
+    await node.react();
+
+    expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
+  });
+
+  it("W6 accepts a gap that appeared during a freeze by hand only by the owner's second lifting", async () => {
+    const guarded = await open();
+    const node = await startNode(guarded);
+    await guarded.order(RUNG.freeze);
+    await node.look(8 * 86_400);
+    await node.setMarket(0, 0.3);
+
+    // Nodes cannot know when the owners of a Safe agreed on these calls.
+    for (const rung of [RUNG.freeze, RUNG.none]) {
+      const lift = await prepareLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      await node.react();
+      await succeeds(lift());
+      await node.react();
+
+      expect([await guarded.readRung(), ...node.refused]).to.deep.equal([rung]);
+    }
+  });
+
+  if (name === "vaultV2")
+    it("W6 stays lifted whichever of the curator's raises a stranger executes first", async () => {
+      const guarded = await open();
+      const { vault } = guarded.pool.world as WorldOf<"vaultV2">;
+      const stranger = await guarded.connection.ethers.provider.getSigner(10);
+      const node = await startNode(guarded);
+      await node.setMarket(0, 0.3);
+
+      const calls = await encodeLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      for (const { data } of calls) await vault.submit(data);
+      await node.look(VAULT_TIMELOCK);
+
+      for (const call of calls.toReversed()) {
+        await stranger.sendTransaction(call);
+        await node.react();
+
+        expect([await guarded.readRung(), ...node.refused]).to.deep.equal([RUNG.none]);
+      }
+    });
+
+  if (name === "metaMorpho")
+    it("W6 drops an acceptance whose cap is revoked, although deposits have opened", async () => {
+      const guarded = await open();
+      const { vault, link, steth } = guarded.pool.world as WorldOf<"metaMorpho">;
+      const node = await startNode(guarded);
+      await node.setMarket(0, 0.3);
+      await node.look(8 * 86_400);
+
+      await vault.submitCap(steth.params, 10n ** 12n);
+      await vault.setSupplyQueue([link.id]);
+      await node.react();
+      expect(await guarded.readRung()).to.equal(RUNG.none);
+
+      await vault.revokePendingCap(steth.id);
+      await node.react();
+      expect(await guarded.readRung()).to.equal(RUNG.freeze);
+    });
 
   if (["compoundV2", "venusCore", "venusIsolated"].includes(name))
     it("W6 restores a freeze by hand that a routine call has undone", async () => {

@@ -73,7 +73,7 @@ async function measureLoss(
 }
 
 describeRows("A freeze stops the loss", (open, name) => {
-  const { leak, otherLeak } = PROMISES[name];
+  const { leak, otherLeak, sharedLoss } = PROMISES[name];
 
   async function measureWorstLoss(rung: bigint): Promise<number> {
     const { pool } = await open();
@@ -111,6 +111,20 @@ describeRows("A freeze stops the loss", (open, name) => {
     it("loses nothing during a pause", async () => {
       expect(await measureWorstLoss(RUNG.pause)).to.equal(0);
     });
+
+  it(`loses USD ${sharedLoss?.usd ?? 0} to a holder without a loan, while an honest loan stands`, async () => {
+    const guarded = await open();
+    const { connection, pool } = guarded;
+    const [mispriced] = pool.collaterals;
+    const honest = await connection.ethers.provider.getSigner(11);
+    await mispriced.supply(honest, 100_000);
+    await mispriced.borrow(honest, 60_000);
+
+    let lossUsd = await measureLoss(guarded, HOLDERS[0]!, false, RUNG.freeze);
+    lossUsd += (await pool.spreadBadDebt?.(await connection.ethers.provider.getSigner(12))) ?? 0;
+
+    expect(Math.round(lossUsd)).to.be.closeTo(sharedLoss?.usd ?? 0, LEAST_USD);
+  });
 
   if (otherLeak !== undefined || name === "comet")
     it(`loses USD ${otherLeak?.usd ?? 0} to the protocol's own kind of attack`, async () => {

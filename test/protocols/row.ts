@@ -43,6 +43,8 @@ export interface Pool {
   readonly enterEMode?: (account: Account) => Promise<unknown>;
   /** Prepares an attack that only this protocol allows. What it resolves with carries it out during a freeze, and gives the gain. */
   readonly prepareOtherAttack?: (account: Account) => Promise<() => Promise<number>>;
+  /** Where anybody can lend beside the pool: lets the account borrow its own money back, and gives what the pool has lost. */
+  readonly spreadBadDebt?: (account: Account) => Promise<number>;
   /** The contracts that the owner calls. */
   readonly governed: readonly Pick<BaseContract, "target" | "interface">[];
   /** Gives a timelock the owner's powers. Null where the pool has a timelock of its own. */

@@ -40,6 +40,8 @@ export const FREEZE = RUNGS.indexOf("freeze");
 
 /** People who send a call themselves may have agreed on it this long before. */
 const LONGEST_DECISION_SECONDS = 7 * 86_400;
+/** A node whose record begins later than this after the freeze has not seen all of it. */
+const LATEST_RECORD_SECONDS = 600n;
 const SENDERS_AT_ONCE = 10;
 /** An endpoint's failure may pass, so a decision that cannot be proven is looked for again. */
 const ATTEMPTS = 2;
@@ -77,7 +79,7 @@ export async function findDecision(
   }
 
   if (await isStillStopped(inquiry)) return null;
-  return lifting.isRepeated ? assumeDate(lifting) : "unknown";
+  return lifting.isRepeated ? Number(lifting.head.timestamp) - LONGEST_DECISION_SECONDS : "unknown";
 }
 
 /** The rung also falls where nobody has opened anything: a new adapter, or a pool's new version, may count other switches. */
@@ -92,8 +94,6 @@ async function isStillStopped({
   return stop === "frozen" || stop === "paused";
 }
 
-const assumeDate = ({ head }: Lifting): number => Number(head.timestamp) - LONGEST_DECISION_SECONDS;
-
 async function proveDecision(inquiry: Inquiry): Promise<Decision> {
   const { asset, guardian, marketId, frozen, survey, rpc, at, past } = inquiry;
   const block = await findEnd(inquiry);
@@ -107,26 +107,39 @@ async function proveDecision(inquiry: Inquiry): Promise<Decision> {
     });
     if (submittedIn === null) return null;
 
-    const calls = await findSubmissions(submittedIn, inquiry);
-    return calls.length === 0
-      ? "unknown"
-      : dateCalls(
-          calls.filter((call) => "operation" in call),
-          submittedIn,
-          inquiry,
-        );
+    return dateDecision(await findSubmissions(submittedIn, inquiry), submittedIn, inquiry);
   }
 
   // A switch that frees several assets at once speaks only of the asset for which it was set.
   const { adapter } = await readView(guardianAbi.at(guardian).policyOf(marketId), at);
-  if ((await isSwitchShared(adapter, block, inquiry)) && !(await wasRaisedForAsset(inquiry))) return null;
+  if ((await isSwitchShared(adapter, block, inquiry)) && (await findOwnRaise(inquiry)) === null) return null;
 
-  const calls = await findLiftingCalls(adapter, block, inquiry);
+  return dateDecision(await findLiftingCalls(adapter, block, inquiry), block, inquiry);
+}
+
+/** A call that went through no timelock may be a week older than its block, but it is no older than the freeze that it lifts. */
+async function dateDecision(
+  calls: readonly (SentCall | QueuedCall)[],
+  block: bigint,
+  inquiry: Inquiry,
+): Promise<Decision> {
   if (calls.length === 0) return "unknown";
 
   const queued = calls.filter((call) => "operation" in call);
-  const decision = await dateCalls(queued, block, inquiry);
-  return queued.length === 0 && typeof decision === "number" ? assumeDate(inquiry) : decision;
+  const sentAt = await dateCalls(queued, block, inquiry);
+  if (queued.length > 0 || typeof sentAt !== "number") return sentAt;
+
+  const earliest = sentAt - LONGEST_DECISION_SECONDS;
+  return earliest >= inquiry.frozen.timestamp || (await hasSeenFreezeBegin(inquiry)) ? earliest : "unknown";
+}
+
+/** False for an asset that was frozen already when its gap appeared. */
+async function hasSeenFreezeBegin(inquiry: Inquiry): Promise<boolean> {
+  const { frozen, rpc, at } = inquiry;
+  const raisedIn = await findOwnRaise(inquiry);
+  if (raisedIn === null) return false;
+
+  return frozen.timestamp - (await pastBlock(rpc, raisedIn, at.signal)).timestamp <= LATEST_RECORD_SECONDS;
 }
 
 /** The oldest call counts. Without any, the block's own time does. */
@@ -186,21 +199,23 @@ async function isSwitchShared(
   return after.some((rung) => Number(rung) < FREEZE);
 }
 
-async function wasRaisedForAsset({
+/** The block in which the guardian set this freeze for this asset; null if it has not. */
+async function findOwnRaise({
   guardian,
   marketId,
   frozen,
   lastEnd,
   rpc,
   at,
-}: Inquiry): Promise<boolean> {
+}: Inquiry): Promise<bigint | null> {
   const raises = ["EmergencyRaised", "RungRaised"].map((name) => topicOf(guardianAbi, name));
   const query = { address: guardian, topics: [raises, marketId] };
   const logs = await readAllLogs(rpc, query, findSearchStart(frozen.number), frozen.number, at.signal);
 
-  return logs.some(
+  const first = logs.find(
     (log) => BigInt(log.blockNumber) > lastEnd && Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE,
   );
+  return first === undefined ? null : BigInt(first.blockNumber);
 }
 
 /**

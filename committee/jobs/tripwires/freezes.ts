@@ -174,7 +174,7 @@ export class Freezes {
   async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
     const { watcher, asset, guardian, head, at } = look;
 
-    if (await isWithdrawn(note, look)) this.#put(watcher, asset, { ...note, accepted: NOTHING });
+    if (await isWithdrawn(note, look, this.#rpc)) this.#put(watcher, asset, { ...note, accepted: NOTHING });
 
     // The order may have been confirmed at a newer block than this look's.
     if (note.frozen === null || head.number < note.frozen.block.number) return null;
@@ -244,18 +244,14 @@ export class Freezes {
   }
 }
 
-/** In a pool with a timelock of its own, a lifting can be revoked while it waits. The freeze then stands again. */
+/** In a pool with a timelock of its own, a lifting can be revoked while it waits. It has then accepted nothing. */
 async function isWithdrawn(
-  { frozen, accepted, end }: Note,
-  { watcher: { survey }, asset, guardian, at }: AssetLook,
+  { frozen, accepted }: Note,
+  { watcher, asset, at }: AssetLook,
+  rpc: Reader,
 ): Promise<boolean> {
-  if (
-    survey.findRaise === undefined ||
-    frozen !== null ||
-    end?.marketId === undefined ||
-    areAlike(accepted, NOTHING)
-  )
-    return false;
+  const { hasRaise } = watcher.survey;
+  if (hasRaise === undefined || frozen !== null || areAlike(accepted, NOTHING)) return false;
 
-  return (await readFreeze({ asset, guardian, marketId: end.marketId }, survey, at)) === "standing";
+  return !(await hasRaise(asset, rpc, at));
 }

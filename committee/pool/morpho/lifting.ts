@@ -2,17 +2,18 @@
 import { AbiCoder } from "ethers";
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
+import type { Rpc } from "../../chain/rpc.ts";
 import { readView, readViews } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Listings } from "../protocol.ts";
 import { vaultAbi } from "./abi.ts";
 import { capIdOf } from "./caps.ts";
-import { findExecutedRaise, readRaises } from "./raises.ts";
+import { findExecutedRaise, readExecutableAt, readRaises } from "./raises.ts";
 import { readVault } from "./vault.ts";
 import type { Vault } from "./vault.ts";
 
-type Liftings = Pick<Listings, "liftOf" | "findRaise" | "listSubmitters">;
+type Liftings = Pick<Listings, "liftOf" | "findRaise" | "hasRaise" | "listSubmitters">;
 
 const pendingAbi = new Abi(["function pendingCap(bytes32 id) view returns (uint192 cap, uint64 validAt)"]);
 
@@ -32,21 +33,63 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
     "each submitted call, in that order, once the vault's timelock has passed",
   ],
 
-  // Only the raise to the cap that now stands was executed. Any other may have been revoked.
+  // Only the raise to the cap that now stands was executed. Anybody can end the freeze sooner, by executing a route's raise first.
   async findRaise(after, rpc, at, { asset }) {
-    const idData = AbiCoder.defaultAbiCoder().encode(["string", "address"], ["collateralToken", asset]);
     const cap = await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at);
-    const { data } = vaultAbi.at(vault).increaseAbsoluteCap(idData, cap);
+    const { data } = vaultAbi.at(vault).increaseAbsoluteCap(encodeCollateral(asset), cap);
 
-    const submittedIn = await findExecutedRaise(vault, after, rpc, at, (call) => call === data);
-    if (submittedIn !== null || cap === 0n) return submittedIn;
+    const submittedIn =
+      cap === 0n
+        ? ((await listWaitingRaises(vault, asset, rpc, at)).find((block) => block > after) ?? null)
+        : await findExecutedRaise(vault, after, rpc, at, (call) => call === data);
+    if (submittedIn !== null) return submittedIn;
 
     const { problem } = await readRaises(vault, rpc, at.signal);
-    if (problem !== null) throw new MarketError("CALL_FAILED", problem, { vault });
+    if (problem !== null && cap > 0n) throw new MarketError("CALL_FAILED", problem, { vault });
 
     return null;
   },
+
+  hasRaise: async (asset, rpc, at) =>
+    (await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at)) > 0n ||
+    (await listWaitingRaises(vault, asset, rpc, at)).length > 0,
 });
+
+const encodeCollateral = (asset: Hex): string =>
+  AbiCoder.defaultAbiCoder().encode(["string", "address"], ["collateralToken", asset]);
+
+/** The blocks in which the waiting raises of a collateral's cap were submitted, the oldest first. */
+async function listWaitingRaises(
+  vault: Hex,
+  asset: Hex,
+  rpc: Pick<Rpc, "send" | "head">,
+  at: PinnedReader,
+): Promise<readonly bigint[]> {
+  const { submittedIn } = await readRaises(vault, rpc, at.signal);
+  const own = [...submittedIn].filter(([call]) => call.endsWith(encodeCollateral(asset).slice(2)));
+  const times = await readExecutableAt(
+    vault,
+    own.map(([call]) => call),
+    at,
+  );
+
+  return own.flatMap(([, block], place) => (times[place] ? block : [])).sort((a, b) => Number(a - b));
+}
+
+/** Those of these markets whose cap waits or is in force. */
+async function listRaised(vault: Hex, ids: readonly Hex[], at: PinnedReader): Promise<readonly Hex[]> {
+  const caps = await Promise.all(
+    ids.map((id) => readViews([pendingAbi.at(vault).pendingCap(id), vaultAbi.at(vault).config(id)], at)),
+  );
+
+  return ids.filter((_, place) => caps[place]?.some(({ cap }) => cap > 0n));
+}
+
+async function listMarketIds(vault: Hex, asset: Hex, at: PinnedReader): Promise<readonly Hex[]> {
+  const { markets = [] } = (await readVault(vault, at)) ?? {};
+
+  return markets.filter(({ collateral }) => collateral === asset).map(({ id }) => id);
+}
 
 const describeMetaMorpho = (vault: Hex): Liftings => ({
   liftOf: (asset) => [
@@ -57,16 +100,12 @@ const describeMetaMorpho = (vault: Hex): Liftings => ({
 
   // The submission itself ends the freeze, so that a new freeze can revoke it. Nothing else is a decision about the asset.
   async findRaise(_after, _rpc, at, { asset, block, before }) {
-    const markets =
-      (await readVault(vault, at))?.markets.filter(({ collateral }) => collateral === asset) ?? [];
+    const ids = await listMarketIds(vault, asset, at);
+    const earlier = await listRaised(vault, ids, before);
 
-    const submissions = markets.map(async ({ id }) => {
-      const views = [pendingAbi.at(vault).pendingCap(id), vaultAbi.at(vault).config(id)] as const;
-      const hasCap = async (when: PinnedReader): Promise<boolean> =>
-        (await readViews(views, when)).some(({ cap }) => cap > 0n);
-
-      return !(await hasCap(before)) && hasCap(at);
-    });
-    return (await Promise.all(submissions)).includes(true) ? block : null;
+    return (await listRaised(vault, ids, at)).some((id) => !earlier.includes(id)) ? block : null;
   },
+
+  hasRaise: async (asset, _rpc, at) =>
+    (await listRaised(vault, await listMarketIds(vault, asset, at), at)).length > 0,
 });

@@ -26,7 +26,7 @@ const REMEDIES = {
 };
 
 const NOTE =
-  "Only the vault's own money is counted, because nobody can stop a market of Morpho Blue. What was lent before stays at risk, and a MetaMorpho vault's shareholders can still use a wrong price.";
+  "Only the vault's own money is counted, because nobody can stop a market of Morpho Blue. What was lent before stays at risk, because anybody can add bad debt to that market, and a MetaMorpho vault's shareholders can still use a wrong price.";
 
 const toAssets = (shares: bigint, allAssets: bigint, allShares: bigint): bigint =>
   (shares * (allAssets + VIRTUAL_ASSETS)) / (allShares + VIRTUAL_SHARES);

@@ -16,6 +16,8 @@ export interface Promises {
   /** What a borrower can still take, because the protocol has no switch against it. */
   readonly leak: (Leak & { readonly isStoppedByPause: boolean }) | null;
   readonly otherLeak?: Leak;
+  /** What the pool loses through the loans of honest borrowers, to somebody who has no loan. */
+  readonly sharedLoss?: Leak;
   /** By rung, what honest users can no longer do. */
   readonly refused: Readonly<Record<string, readonly string[]>>;
 }
@@ -34,8 +36,8 @@ export function renderProtocols(): string {
     Promises
   >;
 
-  const rows = Object.values(promises).map(({ title, freeze, leak, otherLeak, refused }) => {
-    const leaks = [leak ?? [], otherLeak ?? []]
+  const rows = Object.values(promises).map(({ title, freeze, leak, otherLeak, sharedLoss, refused }) => {
+    const leaks = [leak ?? [], otherLeak ?? [], sharedLoss ?? []]
       .flat()
       .map(({ how, usd }) => `**USD ${usd.toLocaleString("en-US")}.** ${how}`);
     const stopped = refused["freeze"]?.map((action) => ACTIONS[action] ?? action) ?? [];

@@ -5,7 +5,7 @@ import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import type { VaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { vaultConfiguration } from "../../fixtures/adapters/metaMorphoWorld.ts";
 import { LENT_USD, fund, toUnits } from "../row.ts";
-import type { Collateral, Pool, Row, UserCall } from "../row.ts";
+import type { Account, Collateral, Pool, Row, UserCall } from "../row.ts";
 
 const dollars = (usd: number): bigint => toUnits(usd, 6);
 
@@ -52,6 +52,29 @@ function openMarkets(world: MetaMorphoVault, routes: readonly string[] = []): Po
   }
 
   return [openMarket(steth, 210, 1_000_000), openMarket(link, 4, 400_000)];
+}
+
+/** The price is tripled at the start. In the end it is right again, and the bad loan is liquidated. */
+async function spreadBadDebt(
+  { morpho, usdc, steth, deployer }: MetaMorphoVault,
+  readAssets: () => Promise<bigint>,
+  [collateral]: Pool["collaterals"],
+  account: Account,
+): Promise<number> {
+  const lentUsd = 257_000;
+  const before = await readAssets();
+
+  await fund(usdc, account, dollars(lentUsd), morpho);
+  await morpho.connect(account).supply(steth.params, dollars(lentUsd), 0, account, "0x");
+  await collateral.supply(account, 100_000);
+  await collateral.borrow(account, lentUsd);
+
+  await collateral.setPrice(collateral.usd);
+  await fund(usdc, deployer, dollars(lentUsd), morpho);
+  const position = await morpho.position(steth.id, account);
+  await morpho.connect(deployer).liquidate(steth.params, account, position.collateral, 0, "0x");
+
+  return Number(before - (await readAssets())) / 1e6;
 }
 
 /** A double of the vault, with an idle market and two markets of wstETH, on Morpho Blue's own code. */
@@ -117,6 +140,7 @@ export const openMetaMorpho: Row<MetaMorphoVault> = async (connection) => {
         return Number(await usdc.balanceOf(account)) / 1e6 - givenUsd - pledgedUsd - LENT_USD / 2;
       };
     },
+    spreadBadDebt: (account) => spreadBadDebt(world, () => vault.totalAssets(), collaterals, account),
     governed: [vault],
     handOver: null,
     readSettings: async () => [await vaultConfiguration(world), (await vault.config(marketIdOf(twin))).cap],
@@ -128,6 +152,7 @@ export const openVaultV2: Row<VaultV2> = async (connection) => {
   const world = await deployVaultV2(connection);
   const { vault, address, steth, link, capOf } = world;
   const routeId = keccak256(AbiCoder.defaultAbiCoder().encode(["string", "address"], ["this", world.toV1]));
+  const collaterals = openMarkets(world.v1, [world.toV1]);
 
   await world.addRoute(world.toV1);
   await world.lend(steth, dollars(0.3 * LENT_USD));
@@ -139,7 +164,7 @@ export const openVaultV2: Row<VaultV2> = async (connection) => {
     world,
     address,
     owner: world.dao,
-    collaterals: openMarkets(world.v1, [world.toV1]),
+    collaterals,
     hasSharedLoans: false,
     async addAdapters(steward, guardian) {
       const adapter = await connection.ethers.deployContract("MorphoVaultV2Adapter", [
@@ -153,6 +178,7 @@ export const openVaultV2: Row<VaultV2> = async (connection) => {
     },
     withdrawLent: (usd) =>
       vault.connect(world.deployer).withdraw(dollars(usd), world.deployer, world.deployer),
+    spreadBadDebt: (account) => spreadBadDebt(world.v1, () => vault.totalAssets(), collaterals, account),
     governed: [vault],
     handOver: null,
     readSettings: () => Promise.all([capOf(steth), capOf(link), vault.absoluteCap(routeId)]),
