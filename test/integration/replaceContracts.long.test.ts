@@ -102,9 +102,19 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
       replacing.readAddress("PauseGuardian"),
       timelock,
     );
-    for (const change of ["grantRole", "revokeRole"] as const)
-      await guardian[change](hashOfText("DISABLER_ROLE"), DAO);
+    await guardian.grantRole(hashOfText("DISABLER_ROLE"), DAO);
     trial.edit((file) => (file.brake = DAO));
+
+    // Anybody can work out the creations from the file, and send them after the dismissal.
+    const snapshot = await networkHelpers.takeSnapshot();
+    const before = await ethers.provider.getBlockNumber();
+    await trial.deploy("deployer");
+    const creation = (await ethers.provider.getBlock(before + 1, true))!.prefetchedTransactions[0]!;
+    await snapshot.restore();
+
+    await guardian.revokeRole(hashOfText("DISABLER_ROLE"), DAO);
+    expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${DAO} was dismissed`);
+    await replacing.dao.sendTransaction({ to: creation.to, data: creation.data });
     expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${DAO} was dismissed`);
 
     trial.edit((file) => Object.assign(file, { brake: trial.reviewed.brake }));

@@ -68,6 +68,22 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
     }
   });
 
+  if (name !== "metaMorpho" && name !== "vaultV2")
+    it("W6 dates a tripwire's freeze by its own order, and not by one that was lifted before", async () => {
+      const guarded = await open();
+      const lift = async () => sendLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      await guarded.order(RUNG.freeze);
+      await lift();
+      await guarded.connection.networkHelpers.time.increase(8 * 86_400);
+
+      const node = await startNode(guarded);
+      await node.setMarket(0, 0.3);
+      await lift();
+      await node.react();
+
+      expect([await guarded.readRung(), ...node.refused]).to.deep.equal([RUNG.none]);
+    });
+
   if (name === "vaultV2")
     it("W6 stays lifted whichever of the curator's raises a stranger executes first", async () => {
       const guarded = await open();
@@ -88,19 +104,37 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
       }
     });
 
+  if (name === "vaultV2")
+    it("W6 freezes again once the curator revokes the collateral's raise, although its route has opened", async () => {
+      const guarded = await open();
+      const { vault } = guarded.pool.world as WorldOf<"vaultV2">;
+      const node = await startNode(guarded);
+      await node.setMarket(0, 0.3);
+
+      const [ofCollateral, ofRoute] = await encodeLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      for (const { data } of [ofCollateral!, ofRoute!]) await vault.submit(data);
+      await node.look(VAULT_TIMELOCK);
+      await guarded.pool.owner.sendTransaction(ofRoute!);
+      await node.react();
+
+      await vault.revoke(ofCollateral!.data);
+      await node.react();
+      expect(await guarded.readRung()).to.equal(RUNG.freeze);
+    });
+
   if (name === "metaMorpho")
     it("W6 drops an acceptance whose cap is revoked, although deposits have opened", async () => {
       const guarded = await open();
       const { vault, link, steth } = guarded.pool.world as WorldOf<"metaMorpho">;
       const node = await startNode(guarded);
       await node.setMarket(0, 0.3);
-      await node.look(8 * 86_400);
 
       await vault.submitCap(steth.params, 10n ** 12n);
       await vault.setSupplyQueue([link.id]);
       await node.react();
       expect(await guarded.readRung()).to.equal(RUNG.none);
 
+      await node.look(7_200);
       await vault.revokePendingCap(steth.id);
       await node.react();
       expect(await guarded.readRung()).to.equal(RUNG.freeze);

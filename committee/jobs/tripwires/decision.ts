@@ -212,10 +212,14 @@ async function findOwnRaise({
   const query = { address: guardian, topics: [raises, marketId] };
   const logs = await readAllLogs(rpc, query, findSearchStart(frozen.number), frozen.number, at.signal);
 
-  const first = logs.find(
-    (log) => BigInt(log.blockNumber) > lastEnd && Number(guardianAbi.parseLog(log)?.args["to"]) >= FREEZE,
-  );
-  return first === undefined ? null : BigInt(first.blockNumber);
+  const last = logs.findLast((log) => {
+    const { args } = guardianAbi.parseLog(log) ?? {};
+
+    return (
+      BigInt(log.blockNumber) > lastEnd && Number(args?.["from"]) < FREEZE && Number(args?.["to"]) >= FREEZE
+    );
+  });
+  return last === undefined ? null : BigInt(last.blockNumber);
 }
 
 /**

@@ -147,6 +147,21 @@ export function endFreeze(
   };
 }
 
+/** A lifting that is taken back has accepted nothing, so the freeze is owed from that moment on. */
+export function withdrawLifting(
+  note: Note,
+  { watcher, asset }: WatchedAsset,
+  { number, timestamp }: Block,
+): Note {
+  const owed = watcher.isBlind(asset) ? "always" : "on a trip";
+
+  return {
+    frozen: null,
+    accepted: NOTHING,
+    end: { number, ...note.end, timestamp, owed, gap: note.accepted },
+  };
+}
+
 /** Whether a jump came after the decision, and the price has not gone back. */
 function isUnanswered(jump: Jump | undefined, accepted: Accepted, { watcher, asset }: WatchedAsset): boolean {
   if (jump === undefined || jump.at <= accepted.at) return false;

@@ -9,7 +9,15 @@ import { openNotes } from "../../pool/store.ts";
 import type { BorrowerStore, Notes } from "../../pool/store.ts";
 import { areAlike, narrowed, NOTHING } from "./accepted.ts";
 import { findDecision, readFreeze } from "./decision.ts";
-import { addLook, beginFreeze, endFreeze, isOwed, needsOrder, standingIn } from "./freeze-note.ts";
+import {
+  addLook,
+  beginFreeze,
+  endFreeze,
+  isOwed,
+  needsOrder,
+  standingIn,
+  withdrawLifting,
+} from "./freeze-note.ts";
 import type { End, Freeze, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
 import { listOrdered, listStanding } from "./ordered.ts";
@@ -174,7 +182,8 @@ export class Freezes {
   async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
     const { watcher, asset, guardian, head, at } = look;
 
-    if (await isWithdrawn(note, look, this.#rpc)) this.#put(watcher, asset, { ...note, accepted: NOTHING });
+    if (await isWithdrawn(note, look, this.#rpc))
+      this.#put(watcher, asset, withdrawLifting(note, look, head));
 
     // The order may have been confirmed at a newer block than this look's.
     if (note.frozen === null || head.number < note.frozen.block.number) return null;

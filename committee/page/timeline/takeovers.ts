@@ -1,6 +1,7 @@
 // What the timeline says of a hook or a deleverager that was replaced.
 import { readOptionalView } from "../../chain/views.ts";
 import { successorAbi } from "../../lib/abi.ts";
+import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { viewSuccessor } from "../../lib/successions.ts";
 import { somebody } from "../../pool/protocol.ts";
@@ -46,8 +47,13 @@ async function draftTakeover(first: DraftedEvent, settings: readonly DraftedEven
 
 /** A predecessor of release 0.8.0 or earlier still takes commands, but they change nothing in the pool. */
 async function markIfReplaced(one: DraftedEvent, { at }: DraftDeps): Promise<Draft> {
-  const successor = somebody(await readOptionalView(viewSuccessor(one.event.address), at));
+  const view = viewSuccessor(one.event.address);
+  const successor = somebody(await readOptionalView(view, at));
   if (successor === null) return one.draft;
+
+  // Where the endpoint has forgotten that block's state, the entry only says what holds today.
+  const then = { ...at, blockHash: lowerHex(one.event.log.blockHash) };
+  if (somebody(await readOptionalView(view, then).catch(() => successor)) === null) return one.draft;
 
   return {
     ...one.draft,

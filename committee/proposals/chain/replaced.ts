@@ -60,7 +60,7 @@ export async function warnOfReplacedTargets(
     if (successor === undefined || isNamed(successor.address)) return [];
 
     const verb = successor.hasTakenOver ? "has replaced" : "is appointed to replace";
-    return `Call ${first?.path ?? ""} goes to ${target}, which ${successor.address} ${verb}. If it is executed after that takeover, it has no effect, and the DAO must send it to the new contract.`;
+    return `Call ${first?.path ?? ""} goes to ${target}, which ${successor.address} ${verb}. If it is executed after that takeover, it has no effect or makes the proposal fail, and the DAO must send it to the new contract.`;
   });
 
   return (await Promise.all(warnings)).flat();

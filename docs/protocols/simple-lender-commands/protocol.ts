@@ -1,6 +1,6 @@
 // Copy this folder to scripts/protocols/simple-lender, and add its row to scripts/protocols/table.ts.
 import { addressSchema } from "../../../scripts/deploy/checks/listings.ts";
-import { undoCommonGrant } from "../../../scripts/protocols/grants.ts";
+import { undoCommonGrant } from "../../../scripts/protocols/undo-grant.ts";
 import type { LendingProtocol } from "../../../scripts/protocols/protocol.ts";
 import { onSimpleLender } from "./deploy.ts";
 import { readLender } from "./draft.ts";

@@ -13,7 +13,7 @@ import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";
 import type { Choice } from "./choices.ts";
-import type { SecondPrices } from "./exchanges.ts";
+import type { SecondPrices } from "./reference-prices.ts";
 import { lendingOf } from "./lending.ts";
 import type { Market, Reserve } from "../../protocols/draft.ts";
 

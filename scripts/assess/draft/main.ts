@@ -16,7 +16,7 @@ import { AssessError } from "../../live-pool/errors.ts";
 import { listed, several } from "../../report/words.ts";
 import { choose } from "./choices.ts";
 import type { Choice } from "./choices.ts";
-import { findSecondPrices } from "./exchanges.ts";
+import { findSecondPrices } from "./reference-prices.ts";
 import { fileOf } from "./file.ts";
 import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";

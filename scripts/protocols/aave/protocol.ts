@@ -1,5 +1,5 @@
 import { addressSchema } from "../../deploy/checks/listings.ts";
-import { undoByTable } from "../grants.ts";
+import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
 import { aaveMarketAt, onAave } from "./deploy.ts";
 import { readAaveMarket } from "./draft.ts";

@@ -5,15 +5,12 @@ import { Abi } from "../../../committee/lib/calls.ts";
 import { cometAbi, settingsAbi } from "../../../committee/pool/comet/abi.ts";
 import { OF_POOL, flagsAbi, listBits } from "../../../committee/pool/comet/fine-pauses.ts";
 import { addressOf } from "../../deploy/engine/plan.ts";
-import type { DrillSite, Lender, Setting, UndoGrant } from "../drills.ts";
-import { undoByTable } from "../grants.ts";
+import type { DrillSite, Lender, Setting } from "../drills.ts";
 
 const ABI = new Abi([
   "function absorb(address absorber, address[] accounts)",
   "function deployAndUpgradeTo(address configurator, address comet)",
   "function pause(bool supply, bool transfer, bool withdraw, bool absorb, bool buy)",
-  "function pauseGuardian() view returns (address)",
-  "function setPauseGuardian(address comet, address guardian)",
   "function supply(address asset, uint256 amount)",
   "function supplyTo(address receiver, address asset, uint256 amount)",
   "function updateAssetBorrowCollateralFactor(address comet, address asset, uint64 factor)",
@@ -98,16 +95,3 @@ export function openComet({ fork, assets, lent, protocol }: DrillSite): Promise<
     listSettings: () => Promise.resolve([...flags, ...finePauses, deactivations, ...terms]),
   });
 }
-
-const undoPlainGrant = undoByTable({
-  // It brings into force what the call before it has staged.
-  opposites: { "deployAndUpgradeTo(address,address)": "deployAndUpgradeTo(address,address)" },
-  seats: { "setMarketAdminPermissionChecker(address)": "marketAdminPermissionChecker()" },
-});
-
-export const undoCometGrant: UndoGrant = async (grant, fork) => {
-  if (!grant.data.startsWith(ABI.selectorOf("setPauseGuardian"))) return undoPlainGrant(grant, fork);
-
-  const comet = String(ABI.parseTransaction(grant)?.args[0]);
-  return [ABI.at(grant.to).setPauseGuardian(comet, await fork.viewOnSource(ABI.at(comet).pauseGuardian()))];
-};

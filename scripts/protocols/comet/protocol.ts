@@ -4,7 +4,8 @@ import type { LendingProtocol } from "../protocol.ts";
 import { onComet } from "./deploy.ts";
 import type { CometAddresses } from "./deploy.ts";
 import { readCometMarket } from "./draft.ts";
-import { openComet, undoCometGrant } from "./drills.ts";
+import { openComet } from "./drills.ts";
+import { undoCometGrant } from "./undo-grant.ts";
 
 const schema = z.strictObject({
   market: address,

@@ -1,4 +1,4 @@
-import { undoByTable } from "../grants.ts";
+import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
 import { onCompoundV2 } from "./deploy.ts";
 import { readCompoundV2Market } from "./draft.ts";

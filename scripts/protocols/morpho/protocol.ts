@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { hex } from "../../../committee/lib/schema.ts";
 import { addressSchema as address } from "../../deploy/checks/listings.ts";
-import { undoByTable } from "../grants.ts";
+import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
 import { onMetaMorpho, onVaultV2 } from "./deploy.ts";
 import { readMorphoMarket } from "./draft.ts";

@@ -1,7 +1,7 @@
 // Venus began as a fork of Compound v2, and shares its draft and its users' calls.
 import { readCompoundV2Market } from "../compound-v2/draft.ts";
 import { compoundV2Schema } from "../compound-v2/pool.ts";
-import { undoByTable } from "../grants.ts";
+import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
 import { onVenus } from "./deploy.ts";
 import { openVenus } from "./drills.ts";

@@ -6,7 +6,7 @@ import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
-import { undoCommonGrant } from "../../protocols/grants.ts";
+import { undoCommonGrant } from "../../protocols/undo-grant.ts";
 import { openLender } from "../tester.ts";
 import type { Grant, Setting, Transaction } from "../../protocols/drills.ts";
 import { NO_POOL, isolate, listLadders, raise, readTerms, toTransaction } from "../stage.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { CURVE_ADDRESSES, FACTORIES } from "../../../scripts/assess/draft/exchanges.ts";
+import { CURVE_ADDRESSES, FACTORIES } from "../../../scripts/assess/draft/reference-prices.ts";
 import { draft } from "../../../scripts/assess/draft/main.ts";
 import { LEVELS, levelsOf } from "../../../scripts/assess/draft/levels.ts";
 import { checkAaveMarkets } from "../../../scripts/protocols/aave/checks.ts";

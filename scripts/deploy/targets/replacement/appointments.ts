@@ -18,17 +18,25 @@ interface Appointing extends EventSource {
   readonly brake?: string | undefined;
 }
 
-/** A successor follows only the dismissals after its creation, so it would give the role back. */
+/** A successor follows only the dismissals after its creation, and anybody can create it. */
 async function refuseDismissedBrake(plan: Plan, id: string, predecessor: string, source: Appointing) {
   const { brake = ZeroAddress } = source;
-  if ((await plan.provider.getCode(findAddress(plan, id))) !== "0x") return;
+  const [ofCreation] = await eventsOf(source, findAddress(plan, id), "RoleGranted(bytes32,address,address)");
+  const revocations = await eventsOf(source, predecessor, "RoleRevoked(bytes32,address,address)");
 
-  const logs = await eventsOf(source, predecessor, "RoleRevoked(bytes32,address,address)");
-  const wasRevoked = logs.some(({ topics }) => topics[2] === zeroPadValue(brake, 32));
-  if (wasRevoked && !(await plan.at("PauseGuardian", predecessor).hasRole(hashOf("DISABLER_ROLE"), brake)))
+  const ofBrake = revocations.filter(({ topics }) => topics[2] === zeroPadValue(brake, 32));
+  const lastByRole = new Map(
+    ofBrake.map(({ topics, blockNumber }) => [topics[1] ?? "", BigInt(blockNumber)]),
+  );
+
+  for (const [role, block] of lastByRole) {
+    const isFollowed = ofCreation !== undefined && BigInt(ofCreation.blockNumber) < block;
+    if (isFollowed || (await plan.at("PauseGuardian", predecessor).hasRole(role, brake))) continue;
+
     throw new DeployError(
       `The brake ${brake} was dismissed from the ${id}, and a successor would give it the role back: name another brake or none, or grant it the role again before the replacement.`,
     );
+  }
 }
 
 /** Any other successor loses its appointment first, because a predecessor of 0.8.0 or earlier would keep both. */

@@ -73,7 +73,7 @@ function planTakeover(
 
   return {
     ...stepOf(`Let the new ${id} take over`, installer, call, gas, () => hasTakenOver(plan, id, predecessor)),
-    reason: `it copies the policies, the roles and the state that ${predecessor} has at that moment, and disables that contract`,
+    reason: `it copies the policies and the state that ${predecessor} has at that moment, and disables that contract`,
   };
 }
 

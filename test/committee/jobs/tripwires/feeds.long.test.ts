@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { GAP_RULES } from "../../../../committee/jobs/tripwires/rules.ts";
-import { FACTORIES, findSecondPrices } from "../../../../scripts/assess/draft/exchanges.ts";
+import { FACTORIES, findSecondPrices } from "../../../../scripts/assess/draft/reference-prices.ts";
 import { readMarket } from "../../../../scripts/protocols/aave/draft.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { CORE_RESERVES } from "../../../fixtures/coreTerms.ts";

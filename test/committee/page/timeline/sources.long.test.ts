@@ -84,21 +84,23 @@ describe("The timeline's sources", function () {
   it("tells a takeover as one replacement, and no command to the old guardian as one about the pool", async () => {
     const connection = await network.create();
     const { former, next, ids, appoint, takeOver } = await aReleasedGuardian(connection);
+    const hooks = { guardian: lowerHex(await next.getAddress()) };
+    const timeline = await aTimelineReader(connection, { hooks });
     await former.disable(ids[1]!);
     await appoint();
     const { hash } = await takeOver();
     await former.disable(ids[0]!);
     await next.disable(ids[0]!);
 
-    const guardian = lowerHex(await next.getAddress());
-    const { entries } = await (await aTimelineReader(connection, { hooks: { guardian } })).read();
-    const [ofNext, ofFormer, takeover] = entries;
+    const { entries } = await timeline.read();
+    const [ofNext, ofFormer, takeover, earlier] = entries;
 
     expect(ofNext!.action).to.match(/^Switched off the guardian/);
+    expect(earlier!.action).to.match(/^Switched off the guardian/);
     expect(ofFormer!.action).to.match(/^On a contract that has been replaced/);
     expect(entries.filter(({ txHash }) => txHash === hash)).to.deep.equal([takeover]);
     expect(takeover!.action).to.equal(
-      `Replaced the guardian by the contract ${guardian}, which has taken over its policies. It stays off for ${takeover!.assets[1]!.name}.`,
+      `Replaced the guardian by the contract ${hooks.guardian}, which has taken over its policies. It stays off for ${takeover!.assets[1]!.name}.`,
     );
   });
 
