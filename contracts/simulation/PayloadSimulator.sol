@@ -31,10 +31,13 @@ contract PayloadSimulator is IPayloadSimulator, Proxy {
     uint256 private constant ROOM = 65_536;
     /// @dev Of a question: contract, gas and length.
     uint256 private constant HEAD = 26;
+    /// @dev The gas that Solidity's `transfer` and `send` give to a receiver.
+    uint256 private constant STIPEND = 2_300;
 
     /// @notice Delegates a plain transfer of ether to the timelock's own code, which accepts or rejects it.
+    /// @dev The stipend, with which WETH9 pays, does not cover a delegation. Such a transfer is accepted.
     receive() external payable {
-        _fallback();
+        if (gasleft() > STIPEND) _fallback();
     }
 
     function simulate(

@@ -99,6 +99,19 @@ describe("PayloadSimulator, the timelock's own functions", () => {
     ]);
     expect([back.returned, back.afterwards]).to.deep.equal([2n, [HELD, HELD]]);
   });
+
+  it("takes ether that comes with only the 2,300 gas of a stipend, as WETH9 sends it", async () => {
+    const treasury = await load();
+    const weth = await ethers.deployContract("WETH9");
+    const target = await weth.getAddress();
+
+    const { returned, afterwards } = await simulate(treasury, [
+      { target, value: 5n },
+      { target, data: weth.interface.encodeFunctionData("withdraw", [5n]) },
+    ]);
+
+    expect([returned, afterwards]).to.deep.equal([2n, [HELD, HELD]]);
+  });
 });
 
 describe("PayloadSimulator, a timelock that refuses ether", () => {
