@@ -6,9 +6,10 @@ import { LAYER_ZERO } from "./layer-zero.ts";
  * `{name?yes:no}` chooses by a switch. An argument that is read has one of these names, or that of a parameter in
  * effects/parameters.ts:
  *
- * - `to` gains `amount` of `token`, which `from` pays. Without a name they are the caller, all, the target and the target.
- *   `native` is an amount of the chain's currency. `units` is an amount of a token that the call does not name.
- *   `nft` is the number of one NFT.
+ * - `to` gains `amount` of `token`. Without a name they are the caller, all and the target. `native` is an amount of the
+ *   chain's currency. `units` is an amount of a token that the call does not name. `nft` is the number of one NFT.
+ * - The names also say who pays. It is `from`, if there is one. Otherwise the target pays `token`, `native` and `units`.
+ *   The caller pays `callersToken`, the target's own token, and every deposit.
  * - `on` is the contract that changes, `asset` or `eMode` what changes in it, `role` what is granted. New code runs `then`.
  * - `grants` is a switch: off, the right is taken away.
  * - Carried calls are `target`, `value`, `signature`, `data` and `delegates`: one, lists side by side, or a list of `calls`.
@@ -30,7 +31,7 @@ export const INTERFACES = {
     rescueTokens(address token, address to, uint256 amount); withdrawToken(address token, address to, uint256 amount)
     _sweep(address token); rescueToken(address token, address to, uint256 amount); emergencyTokenTransfer(address token, address to, uint256 amount)
     withdrawCollectedFees(address[] token, uint256[] amount, address to); transferERC20(address token, address to, uint256 amount)
-    withdrawReserves(address to, uint256 amount); recall(address token, uint256 amount)
+    withdrawReserves(address to, uint256 units); recall(address token, uint256 amount)
     withdrawTreasuryBEP20(address token, uint256 amount, address to); withdrawTreasuryBNB(uint256 native, address to)
     withdrawTreasuryToken(address token, uint256 amount, address to); withdrawTreasuryNative(uint256 native, address to)
     _grantComp(address to, uint256 comp); _setContributorCompSpeed(address to, uint256 compPerBlock)
@@ -54,7 +55,7 @@ export const INTERFACES = {
   approval: `
     approve(address to, uint256 amount); increaseAllowance(address to, uint256 amount); setApprovalForAll(address to, bool grants)
     approve(address token, address to, uint256 amount); approve(address from, address token, address to, uint256 amount)
-    approve(address token, address to, uint160 amount, uint48); approveDelegation(address to, uint256 amount)
+    approve(address callersToken, address to, uint160 amount, uint48); approveDelegation(address to, uint256 amount)
     allow(address to, bool grants); setAuthorization(address to, bool grants); approveThis(address to, address token, uint256 amount)`,
   mint: `
     mint(address to, uint256 amount); mintTo(address to, uint256 amount); issue(address to, uint256 amount)

@@ -61,6 +61,8 @@ export interface Money {
   readonly nft?: bigint;
   /** Compound's comptroller pays COMP without naming it. */
   readonly isComp?: true;
+  /** Set if the call does not name the token, so that `token` is only the contract that pays. */
+  readonly isUnnamed?: true;
 }
 
 /** An effect with its words, and how bad it is: from 0 to 1. */
@@ -195,19 +197,22 @@ const BLOCKS_A_YEAR = 2_628_000n;
 
 function moneyOf(call: DecodedCall, kind: FunctionKind, fields: Fields): Money {
   const target = changedBy(call);
-  const { native, amount = native, comp, compPerBlock, from, nft } = fields;
+  const { native, units, amount = native ?? units, comp, compPerBlock, callersToken, from, nft } = fields;
   if (typeof nft === "bigint") return { token: target, from: addressOr(from, call.caller), amount: 1n, nft };
 
   const token = native === undefined ? fields["token"] : ETHER;
   const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? amount);
   const isComp = "comp" in fields || "compPerBlock" in fields;
+  const isUnnamed = "units" in fields;
   // A contract that is told which token to pay out pays it itself.
-  const isOwnPayer = isComp || (token !== undefined && kind !== "deposit");
+  const isOwnPayer = isComp || isUnnamed || (token !== undefined && kind !== "deposit");
+
   return {
-    token: addressOr(token, target),
+    token: addressOr(token ?? callersToken, target),
     from: addressOr(from, isOwnPayer ? call.storage : call.caller),
     amount: typeof paid === "bigint" && paid < UNLIMITED ? paid : null,
     ...(isComp ? { isComp } : {}),
+    ...(isUnnamed ? { isUnnamed } : {}),
   };
 }
 

@@ -148,12 +148,9 @@ export function weighMoney(
 
     // An amount without limit weighs more than any other, however little the treasury holds today.
     const isValued = isPriced && saidOf(purse) < ALL;
-    const [severity, why, isFetched] = isPriced
-      ? [isValued ? leaving.severity : 1, ""]
-      : weighUnpriced(purse, { purses, inflows, snapshot });
+    const [severity, why] = isPriced ? [isValued ? leaving.severity : 1, ""] : weighUnpriced(purse, snapshot);
 
-    // The treasury's own balance says nothing about money that only passes through it.
-    return entriesOf(isFetched ? { ...purse, balance: null } : purse, snapshot).map((entry) => ({
+    return entriesOf(purse, snapshot).map((entry) => ({
       ...entry,
       // A count is no measure of value, and anybody can raise it with gifts.
       severity: isNft ? Math.max(NOTABLE, severity) : severity,

@@ -60,12 +60,15 @@ export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapsho
       ...held.map(([, amount]) => amount),
       ...(held.length > 0 ? [] : moved.map(({ before }) => before)),
     ];
+    const own = groups.get(key) ?? [];
+    const isUnnamed = payer !== null && own.every(({ money }) => money.isUnnamed);
+
     return {
       token,
       payer: payer === "remote" ? null : payer,
-      payments: groups.get(key) ?? [],
+      payments: own,
       holding: priced.find((one) => one === holding),
-      balance: holding?.balance ?? (read.length === 0 ? null : sum(read)),
+      balance: holding?.balance ?? (read.length === 0 || isUnnamed ? null : sum(read)),
       seen: sum(moved.map(({ before, after }) => before - (after ?? 0n))),
     };
   });

@@ -1,112 +1,43 @@
 // How bad a payment is where the treasury's value cannot measure it.
 import type { ProposalSnapshot } from "../snapshot.ts";
-import { larger, logRamp, ratio, smaller, sum } from "../tally.ts";
+import { larger, logRamp, ratio } from "../tally.ts";
 import { ETHER } from "./called.ts";
 import { GRAVE, NOTABLE, SERIOUS } from "./parameters.ts";
 import { purseOf } from "./precedent.ts";
-import { ALL, inWords, pursesOf, saidOf, shareOf, sumAllowancesLeft, total } from "./purses.ts";
-import type { Payment, Purse } from "./purses.ts";
+import { ALL, inWords, saidOf, shareOf, total } from "./purses.ts";
+import type { Purse } from "./purses.ts";
 
 /** Elevated at most: nobody knows how much of such a token the payer has. */
 const UNPRICED = 0.6;
+/** Less is a fee, such as a bridge's, which whoever executes the proposal often brings along. */
 const ONE_ETHER = 10n ** 18n;
 
 export const UNMEASURED = "nothing says how much of the DAO's money that is";
 
-type Weight = readonly [severity: number, why: string, isFetched?: true];
-
-/** An empty purse counts like one with dust in it, which anybody can give. */
-const weighShare = (amount: bigint, balance: bigint): number =>
-  logRamp(shareOf(amount, larger(1n, balance)), 0.03, 1);
-
-interface Flows {
-  /** All that the proposal pays out. */
-  readonly purses: readonly Purse[];
-  readonly inflows: readonly Payment[];
-  readonly snapshot: ProposalSnapshot;
-}
-
-/** A token without a price is measured by what the payer holds of it. */
-export function weighUnpriced(purse: Purse, flows: Flows): Weight {
-  const { token, balance, seen } = purse;
-  const amount = larger(saidOf(purse), seen);
-  if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
-  if (balance === null || isPaidByOthers(purse, flows))
-    return weighWithoutBalance(amount, purse, flows.snapshot);
-
-  const severity = weighShare(amount, balance);
-  const traced = weighBySources(amount, purse, flows);
-  if (traced !== null && traced[0] <= severity) return traced;
-
-  return [severity, balance === 0n ? "the payer holds none of it now, so that may be all that it gets" : ""];
-}
-
-/** Whoever executes a proposal brings the ether that the DAO lacks, and Compound v3 pays its reserves in another token. */
-function isPaidByOthers({ token, balance, payments, seen }: Purse, { inflows }: Flows): boolean {
-  if (token === ETHER)
-    return (balance ?? 0n) < ONE_ETHER && inflows.every(({ money }) => money.token !== ETHER);
-
-  return seen <= 0n && payments.every(({ call }) => call?.signature === "withdrawReserves(address,uint256)");
-}
+type Weight = readonly [severity: number, why: string];
 
 /**
- * The accounts from which the proposal fetches the token into the treasury. Only the token itself is believed, and a contract that
- * the DAO has used before about its own money. Other code can tell that it is simulated.
+ * Only what the DAO's own accounts hold before the proposal can show that a payment is small. What the proposal fetches does
+ * not add to it, because the source may pay nothing at the execution. Another payer may hold other people's money too, so
+ * its balance can only show that a payment is large.
  */
-function listSources({ token, payer }: Purse, { inflows, snapshot }: Flows): Purse[] {
-  if (payer !== null || snapshot.simulation?.reverts !== null) return [];
+export function weighUnpriced(purse: Purse, snapshot: ProposalSnapshot): Weight {
+  const { token, payer, balance, seen } = purse;
+  const amount = larger(saidOf(purse), seen);
+  if (amount <= 0n || (token === ETHER && amount < ONE_ETHER)) return [0, ""];
 
-  const believed = inflows.filter(({ call, target, money }) => {
-    const isOfToken = target === token && call?.signature === "transferFrom(address,address,uint256)";
-    const isOfPayer = target === money.from && snapshot.contracts[target]?.established === true;
+  const unmeasured = weighWithoutBalance(amount, purse, snapshot);
+  if (balance === null) return unmeasured;
 
-    return call?.when === "now" && !call.path.includes(".") && (isOfToken || isOfPayer);
-  });
-  return pursesOf(believed, snapshot).filter(
-    (one) => one.token === token && one.payer !== null && one.balance !== null,
-  );
+  const measured = weighShare(amount, balance);
+  return payer === null || measured[0] > unmeasured[0] ? measured : unmeasured;
 }
 
-/** What is fetched weighs as if its source paid it. The rest is the treasury's own. Null if the treasury's balance shows no arrival. */
-function weighBySources(amount: bigint, purse: Purse, flows: Flows): Weight | null {
-  const { token, payments, seen, balance } = purse;
-  const sources = listSources(purse, flows);
-  const sent = total(
-    payments.filter(({ call }) => call?.when === "now"),
-    "outflow",
-    "deposit",
-  );
-  const offered = sum(sources.map((one) => smaller(saidOf(one), one.balance ?? 0n)));
-  const fetched = smaller(smaller(amount, sent - seen), offered);
-  if (fetched <= 0n) return null;
-
-  // A deposit may only claim to spend its allowance.
-  const exposed = seen + sumAllowancesLeft(token, flows.snapshot);
-  const own = { payer: "the treasury", part: larger(amount - fetched, exposed), held: balance ?? 0n };
-
-  const ofSources = sources.map((source) => {
-    const { payer } = source;
-    const direct = flows.purses.filter((one) => one.token === token && one.payer === payer);
-
-    return {
-      payer,
-      part: smaller(amount, saidOf(source)) + sum(direct.map(saidOf)),
-      held: source.balance ?? 0n,
-    };
-  });
-
-  const parts = [...ofSources, own].filter(({ part }) => part > 0n);
-  const shares = parts.map(
-    ({ payer, part, held }) =>
-      `${inWords(shareOf(part, larger(1n, held)))} of what ${payer ?? ""} holds of it`,
-  );
-
-  return [
-    Math.max(...parts.map(({ part, held }) => weighShare(part, held))),
-    `in all, the proposal takes ${shares.join(" and ")}`,
-    true,
-  ];
-}
+/** An empty balance counts like one with dust in it, which anybody can give. */
+const weighShare = (amount: bigint, balance: bigint): Weight => [
+  logRamp(shareOf(amount, larger(1n, balance)), 0.03, 1),
+  balance === 0n ? "the payer holds none of it now, so that may be all that it gets" : "",
+];
 
 /**
  * The voting token is then measured by its supply. Earlier payments can make another token look worse, but do not clear it:

@@ -187,56 +187,52 @@ describe("A proposal's class", () => {
     expect([classify({ power }), classify({ power, votes })]).to.deep.equal(["Strict", "Low"]);
   });
 
-  it("is the same on every route from a reserve outside the treasury, with or without a price", () => {
-    for (const own of [0n, 1n, 1_000n * ONE])
-      for (const priced of [[], [DOLLAR]]) {
-        const classesOf = (amount: bigint) =>
-          new Set(listRoutes(amount, own).map((route) => classify(addReserve(own, priced), route)));
+  it("is the same on every route from a reserve outside the treasury, for a token with a price", () => {
+    for (const own of [0n, 1n, 1_000n * ONE]) {
+      const classesOf = (amount: bigint) =>
+        new Set(listRoutes(amount, own).map((route) => classify(addReserve(own, [DOLLAR]), route)));
 
-        expect([...classesOf(5_000n * ONE)]).to.deep.equal(["Low"]);
-        expect([...classesOf(HELD)]).to.deep.equal(["Strict"]);
-      }
+      expect([...classesOf(5_000n * ONE)]).to.deep.equal(["Low"]);
+      expect([...classesOf(HELD)]).to.deep.equal(["Strict"]);
+    }
   });
 
-  it("is not lowered by a fetch from a stranger's contract, from an unnamed source, or that brings nothing", () => {
-    const all = 5_000n * ONE;
-    const fetch = act(VAULT, "transfer(address,address,uint256)", DOLLAR, TIMELOCK, all);
-    const state = { ...addReserve(all, []), simulation: { reverts: null, balances: [] } };
+  it("is Low on no route from such a reserve without a price, until it is listed as a treasury", () => {
+    const accounts = { governor: address(0x7000), executor: TIMELOCK, treasury: [VAULT] };
 
-    expect([
-      classify(state, { actions: [fetch, SPENDS.payment(all)] }),
-      classify(state, { actions: [fetch, SPENDS.payment(all)], contracts: {} }),
-      classify(state, { actions: [act(VAULT, "release()"), SPENDS.payment(all)] }),
-      classify(state, { actions: [fetch, SPENDS.allowance(all)] }),
-      classify(state, {
-        actions: [fetch, SPENDS.allowance(all), act(STRANGER, "supply(address,uint256)", DOLLAR, all)],
-        simulation: {
-          ...state.simulation,
-          changes: [
-            { target: DOLLAR, what: "allowance", subject: `${TIMELOCK} ${STRANGER}`, after: String(all) },
-          ],
-        },
-      }),
-    ]).to.deep.equal(["Low", "Strict", "Strict", "Strict", "Strict"]);
+    for (const own of [0n, 1n, 1_000n * ONE]) {
+      const classesOf = (amount: bigint, draft: Draft = {}) =>
+        new Set(listRoutes(amount, own).map((route) => classify(addReserve(own, []), route, draft)));
+
+      expect([...classesOf(5_000n * ONE)]).to.have.members(["Elevated", "Strict"]);
+      expect([...classesOf(5_000n * ONE, { accounts })]).to.deep.equal(["Low"]);
+      expect([...classesOf(HELD)]).to.deep.equal(["Strict"]);
+    }
   });
 
-  it("is the same if a payment is split over two routes", () => {
-    const [whole] = listRoutes(8n * QUORUM, 0n);
-    const [direct, fetched] = listRoutes(4n * QUORUM, 0n);
-    const split = { ...direct, actions: [...direct!.actions!, ...fetched!.actions!] };
+  it("does not fall with a fetch, whatever its source holds", () => {
+    forEachProposal((draft, dice, name) => {
+      const token = dice.pick(TOKENS);
+      const fetch = act(VAULT, "transfer(address,address,uint256)", token, TIMELOCK, dice.pick(AMOUNTS));
+      const balances = { [TIMELOCK]: String(HELD), [VAULT]: String(dice.pick(AMOUNTS)) };
+      const state = {
+        assets: { ...draft.assets, [token]: { decimals: 18, balances } },
+        simulation: { reverts: null, balances: [] },
+      };
 
-    expect(judge(addReserve(0n, []), split).scoreBps).to.equal(judge(addReserve(0n, []), whole!).scoreBps);
+      const fetched = judge(draft, state, { actions: [fetch, ...draft.actions!] });
+      expect(fetched.scoreBps, name).to.be.at.least(judge(draft, state).scoreBps);
+    });
   });
 
-  it("is Elevated for money that others pay, and Strict for fetched ether whose source was not read", () => {
-    const state = { ...hold(0n), description: TEXTS[0]! };
-    const fetch = act(VAULT, "withdrawTreasuryNative(uint256,address)", QUORUM, TIMELOCK);
+  it("is Elevated for a token that the call does not name, and Strict for ether that the treasury lacks", () => {
+    const assets = { [DOLLAR]: { decimals: 18, balances: { [TIMELOCK]: String(HELD), [DOLLAR]: "0" } } };
+    const reserves = act(DOLLAR, "withdrawReserves(address,uint256)", STRANGER, ONE);
+    const text = { description: TEXTS[0]! };
 
-    expect([
-      classify(state, { actions: [act(DOLLAR, "withdrawReserves(address,uint256)", STRANGER, ONE)] }),
-      classify(state, { actions: [SPENDS.ether(QUORUM)] }),
-      classify(state, { actions: [fetch, SPENDS.ether(QUORUM)] }),
-    ]).to.deep.equal(["Elevated", "Elevated", "Strict"]);
+    expect(classify(text, { assets, actions: [reserves] })).to.equal("Elevated");
+    expect(classify(text, hold(0n), { actions: [SPENDS.ether(ONE)] })).to.equal("Strict");
+    expect(classify(text, hold(0n), { actions: [SPENDS.ether(ONE - 1n)] })).to.equal("Low");
   });
 
   it("follows the size of fresh and of borrowed votes against the quorum", () => {
