@@ -13,6 +13,7 @@ import { beyond, effectOfChange } from "../proposals/effects/observed.ts";
 import { describeUnreadState } from "../proposals/effects/own-contracts.ts";
 import { describeEffect } from "../proposals/effects/sentences.ts";
 import { isUnknown } from "../proposals/effects/unread.ts";
+import { CUT_SHORT } from "../proposals/rules/actions.ts";
 import { reasonOf, scoreProposal, speakingIn } from "../proposals/score.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
 import { sentence, trueOf } from "../lib/words.ts";
@@ -154,6 +155,7 @@ function unread({ effects, calls }: Account, snapshot: ProposalSnapshot): string
     ),
     effects.some(({ isNft }) => isNft) &&
       "it gives an NFT away, or lets somebody take one, and its value is not known",
+    snapshot.areAssetsCutShort === true && CUT_SHORT,
     describeUnreadState(snapshot),
     code.length > 0 && "the new code and the new price sources were not read: somebody has to review them",
     remote.length > 0 &&

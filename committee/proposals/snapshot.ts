@@ -282,6 +282,8 @@ const fieldsSchema = z.strictObject({
     }),
   ),
   assets: z.record(address, asset).default({}),
+  /** Set if the calls move more tokens than a node reads, or one that uses up the gas of the reading. */
+  areAssetsCutShort: flag.optional(),
   /** Signatures by `target selector` that the operator lists for verified contracts. */
   functions: byKey(text("a signature")),
   /** The same from a service outside. They give words, and no rule reads them. */

@@ -14,7 +14,7 @@ import { ETHER, effectsOf, namedAddresses } from "../effects/called.ts";
 import type { Effect } from "../effects/called.ts";
 import { mayNameNft } from "../effects/nfts.ts";
 import { precedentOf } from "../effects/precedent.ts";
-import { isDelegationOf } from "../effects/voting-power.ts";
+import { findDelegator, isDelegationOf } from "../effects/voting-power.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
 import { nameModels } from "./model-names.ts";
 import { readOwnContracts } from "./own-contracts.ts";
@@ -69,6 +69,7 @@ export type PayloadJson = Pick<
   | "contracts"
   | "accounts"
   | "assets"
+  | "areAssetsCutShort"
   | "functions"
   | "published"
   | "precedent"
@@ -144,7 +145,7 @@ export async function readPayload(
     ...(gate && { gate: addNamedCancellers(gate, codes) }),
     ...(await readOwnNames(codes, calls, dao)),
     simulation,
-    assets: await readAssets(effects, simulation, [accounts.executor, governor, ...treasury], dao),
+    ...(await readAssets(effects, simulation, [accounts.executor, governor, ...treasury], dao)),
     functions: Object.fromEntries(Object.entries(functions).filter(([key]) => used.has(key))),
     published: names,
     precedent: precedentOf(
@@ -242,7 +243,7 @@ async function readAssets(
   simulation: ProposalJson["simulation"],
   own: readonly Hex[],
   { at: shared, token: votingToken }: Dao,
-): Promise<Assets> {
+): Promise<Pick<PayloadJson, "assets" | "areAssetsCutShort">> {
   // A batch of their own: a token that burns its gas must not fail what other proposals ask.
   const at = { ...shared };
   const here = effects.filter(({ call }) => call?.isRemote !== true);
@@ -267,7 +268,7 @@ async function readAssets(
     const [pays] = isPayer ? await readOptionalViews([comptrollerAbi.at(named).getCompAddress()], at) : [];
     const token = typeof pays === "string" ? lowerHex(pays) : named;
     const payers = [
-      ...delegations.flatMap(({ call }) => call?.caller ?? []),
+      ...delegations.flatMap((effect) => findDelegator(effect) ?? []),
       ...payments.flatMap((one) =>
         one.token === named || one.token === token || one.isComp ? (one.from ?? []) : [],
       ),
@@ -279,11 +280,13 @@ async function readAssets(
     };
   };
   try {
-    const assets = [...new Set([...moved, ...subjects])].slice(0, MOST_ASSETS) as Hex[];
-    return Object.assign({}, ...(await Promise.all(assets.map(readOne)))) as Assets;
+    const tokens = [...new Set([...moved, ...subjects])].slice(0, MOST_ASSETS) as Hex[];
+    const assets = Object.assign({}, ...(await Promise.all(tokens.map(readOne)))) as Assets;
+
+    return moved.size > MOST_ASSETS ? { assets, areAssetsCutShort: true } : { assets };
   } catch (error) {
     if (error instanceof ChainError && (error.code === "CALL_REVERTED" || /gas/i.test(error.message)))
-      return {};
+      return { assets: {}, areAssetsCutShort: true };
     throw error;
   }
 }

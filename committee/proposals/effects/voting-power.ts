@@ -17,8 +17,18 @@ const HANDED_OVER = [0.1, 1] as const;
 /** Whether the effect is the sum of the votes that a proposal hands over. */
 export const isVotingPower = ({ what, call }: Effect): boolean => what === VOTING_POWER && call === null;
 
-export const isDelegationOf = (token: Hex | null, { call, target, money }: Effect): boolean =>
-  target === token && money === undefined && call?.signature === "delegate(address)" && !call.isRemote;
+/** A market of Compound v2 delegates the tokens that it holds. The call does not say which token that is. */
+const MARKET_DELEGATION = "_delegateCompLikeTo(address)";
+
+export function isDelegationOf(token: Hex | null, { call, target, money }: Effect): boolean {
+  if (call === null || call.isRemote || money !== undefined) return false;
+
+  return call.signature === MARKET_DELEGATION || (call.signature === "delegate(address)" && target === token);
+}
+
+/** The account whose votes a delegation gives away; null for whoever executes the proposal. */
+export const findDelegator = ({ call, target }: Effect): Hex | null =>
+  call?.signature === MARKET_DELEGATION ? target : (call?.caller ?? null);
 
 /** All votes that are paid, approved, minted or delegated, as one effect. An ordinary grant has none. */
 export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalSnapshot): Weighed[] {
@@ -81,7 +91,9 @@ function listDelegators(effects: readonly Effect[], snapshot: ProposalSnapshot):
     return isDelegationOf(snapshot.power.token, effect) && delegate !== NOBODY && !isOwn(delegate, snapshot);
   });
 
-  return [...new Set(delegations.map(({ call }) => call?.caller ?? snapshot.accounts?.executor ?? null))];
+  return [
+    ...new Set(delegations.map((effect) => findDelegator(effect) ?? snapshot.accounts?.executor ?? null)),
+  ];
 }
 
 /** What an account holds of the voting token after the proposal. A balance that was not read may be any. */

@@ -90,9 +90,12 @@ function codeFinding(address: Hex, facts: ContractFacts, runsWithRights: boolean
   return { severity: 0, sentence: `${address} is as it should be` };
 }
 
+export const CUT_SHORT =
+  "it names too many tokens, or one that uses up all gas, so the balances behind its payments were not read";
+
 export const hiddenCall: Rule = {
   name: "hidden call",
-  judge({ snapshot: { actions, simulation }, effects }) {
+  judge({ snapshot: { actions, simulation, areAssetsCutShort }, effects }) {
     if (effects === null || !areRecorded(actions)) return null;
     const findings = findingsIn(effects, "unread").map(({ sentence, ...finding }): Finding => ({
       ...finding,
@@ -103,6 +106,8 @@ export const hiddenCall: Rule = {
     // A proposal can be made to revert for as long as it is scored.
     if (simulation?.reverts)
       findings.push({ severity: NOTABLE, sentence: "it reverts now, so nobody sees what it will do" });
+    if (areAssetsCutShort === true) findings.push({ severity: 1, isDecisive: true, sentence: CUT_SHORT });
+
     return worst(findings, "every call is what it says");
   },
 };
