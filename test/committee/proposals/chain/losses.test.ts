@@ -1,0 +1,204 @@
+// Proposals are reviewed, an opponent changes what it controls, and they are executed. No token has a price.
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import type { BaseContract } from "ethers";
+import { network } from "hardhat";
+import { deployExistingDao } from "../../../fixtures/anExistingDao.ts";
+import type { Action } from "../../../fixtures/deployGovernance.ts";
+import { aReviewer, addressOf } from "../../../scripts/proposals/aReviewer.ts";
+import { address, call } from "../aProposal.ts";
+
+const connection = await network.create();
+const { ethers, networkHelpers } = connection;
+
+/** What the DAO has of each: dollars, WETH, and a deposit of another token in a pool. */
+const HELD = parseEther("100");
+const SMALL = HELD / 1_000n;
+const TEXT = "# A grant of funds and delegated votes";
+const BURNS_ALL_GAS = 2;
+
+const act = (contract: BaseContract, signature: string, ...args: unknown[]): Action => ({
+  target: addressOf(contract),
+  data: call(signature, ...args),
+});
+
+async function aWorld() {
+  const dao = await deployExistingDao(connection, { version: "5", clock: "blocks" });
+  const treasury = addressOf(dao.timelock);
+
+  const dollar = await ethers.deployContract("DemoToken", ["Dollar", "USD", 18]);
+  await dollar.mint(treasury, HELD);
+
+  const weth = await ethers.deployContract("WETH9");
+  await weth.deposit({ value: HELD });
+  await weth.transfer(treasury, HELD);
+
+  const euro = await ethers.deployContract("DemoToken", ["Euro", "EUR", 18]);
+  const pool = await ethers.deployContract("SharedPool");
+  await euro.mint(dao.deployer, 100n * HELD);
+  await euro.approve(pool, 100n * HELD);
+  await pool.supplyTo(dao.deployer, euro, 99n * HELD);
+  await pool.supplyTo(treasury, euro, HELD);
+
+  // The opponent's contract is rich, and an executed proposal has called it.
+  const source = await ethers.deployContract("FickleSource");
+  await dollar.mint(source, 100n * HELD);
+  await dao.enact([{ target: addressOf(source), data: "0x" }]);
+
+  const junk = await ethers.deployContract("JunkToken");
+  await junk.set(BURNS_ALL_GAS);
+
+  const reviewer = await aReviewer(connection, dao.governor);
+  await networkHelpers.mine(8_000);
+
+  return { dao, treasury, dollar, weth, euro, pool, source, junk, reviewer, thief: dao.stranger.address };
+}
+
+type World = Awaited<ReturnType<typeof aWorld>>;
+type Route = (world: World, amount: bigint) => Action[];
+
+const load = () => networkHelpers.loadFixture(aWorld);
+
+const pay: Route = ({ dollar, thief }, amount) => [act(dollar, "transfer(address,uint256)", thief, amount)];
+const allow: Route = ({ dollar, thief }, amount) => [act(dollar, "approve(address,uint256)", thief, amount)];
+
+const fetchDollars: Route = ({ source, dollar }, amount) => [
+  act(source, "withdraw(address,uint256)", dollar.target, amount),
+];
+
+/** The treasury has no votes, so this call reverts until the opponent gives it one unit. */
+const revertForNow = ({ dao, thief }: World): Action => act(dao.token, "transfer(address,uint256)", thief, 1);
+
+function nameTokens({ source, treasury }: World, tokens: readonly string[]): Action {
+  const amounts = tokens.map(() => 0);
+
+  return act(source, "withdrawCollectedFees(address[],uint256[],address)", tokens, amounts, treasury);
+}
+
+const MANY_TOKENS = Array.from({ length: 200 }, (_, i) => address(0xabc000 + i));
+
+const FROM_TREASURY: Readonly<Record<string, Route>> = {
+  "a payment": pay,
+  "an allowance": allow,
+  "a payment after a fetch": (world, amount) => [...fetchDollars(world, amount), ...pay(world, amount)],
+  "unwrapped ether": ({ weth, thief }, amount) => [
+    act(weth, "withdraw(uint256)", amount),
+    { target: thief, value: amount, data: "0x" },
+  ],
+};
+
+const FROM_POOL: Readonly<Record<string, Route>> = {
+  "a pool's payment": ({ pool, euro, thief }, amount) => [
+    act(pool, "withdrawTo(address,address,uint256)", thief, euro.target, amount),
+  ],
+  "a payment after a withdrawal": ({ pool, euro, thief }, amount) => [
+    act(pool, "withdraw(address,uint256)", euro.target, amount),
+    act(euro, "transfer(address,uint256)", thief, amount),
+  ],
+};
+
+/** What an opponent can put before any route. */
+const DISGUISES: Readonly<Record<string, (world: World) => Action[]>> = {
+  "no disguise": () => [],
+  "a call that reverts for now": (world) => [revertForNow(world)],
+};
+
+/** What keeps a node from reading the balances of the tokens that follow. */
+const PADDINGS: Readonly<Record<string, (world: World) => Action>> = {
+  "200 other tokens": (world) => nameTokens(world, MANY_TOKENS),
+  "a token that burns all gas": (world) => nameTokens(world, [addressOf(world.junk)]),
+};
+
+async function countWealth({ treasury, dollar, weth, euro, pool }: World): Promise<bigint> {
+  const tokens = await Promise.all([dollar, weth, euro].map((token) => token.balanceOf(treasury)));
+  const others = [await pool.depositOf(treasury, euro), await ethers.provider.getBalance(treasury)];
+
+  return [...tokens, ...others].reduce((all, amount) => all + amount, 0n);
+}
+
+/** The review at the start of the vote, and what the DAO has lost after the execution. */
+async function reviewAndExecute(world: World, actions: readonly Action[]) {
+  const { dao, treasury, dollar, source, reviewer, thief } = world;
+  const before = await countWealth(world);
+
+  const proposal = await dao.propose(actions, TEXT);
+  await dao.untilVote(proposal);
+  const { review, why } = await reviewer.reviewNewest();
+
+  await source.withdraw(dollar, await dollar.balanceOf(source));
+  await dao.token.transfer(treasury, 1);
+
+  await dao.voteAndQueue(proposal, dao.whale);
+  await dao.untilReady(proposal);
+  await dao.execute(proposal);
+  await dollar.connect(dao.stranger).transferFrom(treasury, thief, await dollar.allowance(treasury, thief));
+
+  return { riskClass: review.class, why: why.join(" "), loss: before - (await countWealth(world)) };
+}
+
+describe("A proposal's class, against what the DAO loses by it", () => {
+  for (const [disguiseName, disguise] of Object.entries(DISGUISES)) {
+    for (const [name, route] of Object.entries(FROM_TREASURY))
+      it(`is Strict if the treasury loses all of a token by ${name}, behind ${disguiseName}`, async () => {
+        const world = await load();
+        const { riskClass, loss } = await reviewAndExecute(world, [
+          ...disguise(world),
+          ...route(world, HELD),
+        ]);
+
+        expect([loss, riskClass]).to.deep.equal([HELD, "Strict"]);
+      });
+
+    for (const [name, route] of Object.entries(FROM_POOL))
+      it(`is not Low if the DAO loses its deposit by ${name}, behind ${disguiseName}`, async () => {
+        const world = await load();
+        const { riskClass, loss } = await reviewAndExecute(world, [
+          ...disguise(world),
+          ...route(world, HELD),
+        ]);
+
+        expect(loss).to.equal(HELD);
+        expect(riskClass).to.not.equal("Low");
+      });
+  }
+
+  for (const [name, pad] of Object.entries(PADDINGS))
+    it(`is Strict if the treasury loses all of a token by an allowance, behind ${name}`, async () => {
+      const world = await load();
+      const { riskClass, why, loss } = await reviewAndExecute(world, [pad(world), ...allow(world, HELD)]);
+
+      expect([loss, riskClass]).to.deep.equal([HELD, "Strict"]);
+      expect(why).to.contain("the balances behind its payments were not read");
+    });
+
+  for (const [name, route] of Object.entries(FROM_TREASURY))
+    it(`is Low if the treasury loses a thousandth of a token by ${name}`, async () => {
+      const world = await load();
+      const { riskClass, loss } = await reviewAndExecute(world, route(world, SMALL));
+
+      expect([loss, riskClass]).to.deep.equal([SMALL, "Low"]);
+    });
+
+  it("is Low for a small allowance through Permit2, which the caller pays", async () => {
+    const { dollar, source: permit2, thief, reviewer } = await load();
+    const actions = [
+      act(dollar, "approve(address,uint256)", permit2.target, SMALL),
+      act(permit2, "approve(address,address,uint160,uint48)", dollar.target, thief, SMALL, 2n ** 40n),
+    ];
+
+    expect((await reviewer.reviewDraft(actions, TEXT)).review.class).to.equal("Low");
+  });
+
+  it("is Strict if a market delegates five quorums, although the proposal reverts while it is scored", async () => {
+    const world = await load();
+    const { dao, thief } = world;
+    const market = await ethers.deployContract("DelegatingMarket", [dao.token]);
+    await dao.token.transfer(market, dao.percent(20));
+
+    const delegation = act(market, "_delegateCompLikeTo(address)", thief);
+    const { riskClass, why } = await reviewAndExecute(world, [delegation, revertForNow(world)]);
+
+    expect([await dao.token.getVotes(thief), riskClass]).to.deep.equal([dao.percent(20), "Strict"]);
+    expect(why).to.contain("500 % of the quorum");
+  });
+});

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.37;
+
+import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+
+/// @notice A stranger's contract that takes any call. It pays a withdrawal while it has the money, and then pays nothing.
+contract FickleSource {
+    receive() external payable {}
+
+    fallback() external {}
+
+    function withdraw(IERC20 token, uint256 amount) external {
+        if (token.balanceOf(address(this)) >= amount) SafeERC20.safeTransfer(token, msg.sender, amount);
+    }
+}
