@@ -24,9 +24,16 @@ const VOTE_TOPICS = [
 
 const wordAt = (data: string, index: number): string => data.slice(2 + 64 * index, 66 + 64 * index);
 
-/** A governor records a side as its ballot has it: in the word behind the selector and the proposal's id. */
-const toSupport = (side: string, vote: VoteState): Support | undefined =>
-  listSides(vote).find((support) => side !== "" && ballotOf(vote, support).data.startsWith(side, 10 + 64));
+/** A governor records a side as its ballot has it: in the first argument in which its ballots differ. */
+function toSupport(side: string, vote: VoteState): Support | undefined {
+  const listArguments = (support: Support): readonly string[] =>
+    ballotOf(vote, support).data.slice(10).match(/.{64}/g) ?? [];
+
+  const against = listArguments("against");
+  const place = listArguments("for").findIndex((argument, i) => argument !== against[i]);
+
+  return listSides(vote).find((support) => listArguments(support)[place] === side);
+}
 
 /** OpenZeppelin's governor keeps a voter's side only in its events. Many endpoints refuse to search them all. */
 async function readSideFromEvents(vote: VoteState, account: string, wallet: Provider) {
