@@ -105,7 +105,7 @@ const POWER_MOVED = [
   id("DelegateVotesChangedV2(address,uint256,uint256)"),
 ];
 
-/** Holders that a snapshot lists; whoever gained less than all of these changes no rule's finding. */
+/** Holders that a snapshot lists. The fresh power of any others counts only once it votes for the proposal. */
 const MOST_HOLDERS = 200;
 
 /**
