@@ -20,7 +20,6 @@ export function logRamp(value: number, from: number, to: number): number {
 export const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, one) => total + one, 0n);
 
 export const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b);
-export const smaller = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 
 /** What voting power is measured against. For a governor that names no quorum, that is a low one: 1 % of the supply. */
 export function measureQuorum({
