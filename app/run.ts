@@ -7,6 +7,7 @@ import type { CrisisHour, CrisisSum } from "../scripts/demo/crisis/result.ts";
 import type { ProposalResult } from "../scripts/demo/governance/result.ts";
 import type { IncidentBlock } from "../scripts/demo/incident/result.ts";
 import type * as recording from "../scripts/demo/recording.ts";
+import type { MarketHour } from "../scripts/local-chain/round.ts";
 
 /** What the page reads of a run's record, whatever the scenario; all else that a line holds is left alone. */
 export type Line = RunLine | recording.StepLine | HourLine | recording.LoansLine | EndLine;
@@ -28,7 +29,7 @@ export interface HourLine
     Partial<Pick<CrisisHour, "actions" | "sales" | "lossBps" | "assetLossBps">> {
   readonly kind: "hour";
   readonly prices: Named<number>;
-  readonly markets: Named<recording.MarketHour>;
+  readonly markets: Named<MarketHour>;
   readonly guarded?: Side;
   readonly control?: Side;
   readonly state?: PageState | undefined;

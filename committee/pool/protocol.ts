@@ -93,9 +93,14 @@ export interface Listings {
         reopening: Reopening,
       ) => Promise<bigint | null>)
     | undefined;
-  /** Whether such a lifting of the asset waits or is in force. */
-  readonly hasRaise?:
-    ((asset: Hex, rpc: Pick<Rpc, "send" | "head">, at: PinnedReader) => Promise<boolean>) | undefined;
+  /** How far such a lifting of the asset is. It is "none" once it is revoked. */
+  readonly readRaise?:
+    | ((
+        asset: Hex,
+        rpc: Pick<Rpc, "send" | "head">,
+        at: PinnedReader,
+      ) => Promise<"waiting" | "in force" | "none">)
+    | undefined;
   /** The accounts that may submit such a lifting. */
   readonly listSubmitters?: ((at: PinnedReader) => Promise<readonly Hex[]>) | undefined;
   /**

@@ -38,6 +38,12 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
 
   it("W6 accepts no gap by a later vote about another asset", async () => {
     const guarded = await open();
+
+    // No node sees this earlier freeze of the second asset.
+    await guarded.order(RUNG.freeze, 1);
+    await sendLines(guarded, 1, await readAlertsLifting(guarded, 1));
+    await guarded.connection.networkHelpers.time.increase(8 * 86_400);
+
     const vote = await addTimelock(guarded, "OpenZeppelin");
     const node = await startNode(guarded);
 
@@ -122,19 +128,25 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
       expect(await guarded.readRung()).to.equal(RUNG.freeze);
     });
 
-  if (name === "metaMorpho")
-    it("W6 drops an acceptance whose cap is revoked, although deposits have opened", async () => {
+  for (const danger of name === "metaMorpho" ? ["gap", "jump of the supply"] : [])
+    it(`W6 freezes again for a ${danger} once the cap is revoked, although deposits have opened`, async () => {
       const guarded = await open();
       const { vault, link, steth } = guarded.pool.world as WorldOf<"metaMorpho">;
+      await steth.token.mint(guarded.pool.owner, 10n ** 24n);
       const node = await startNode(guarded);
-      await node.setMarket(0, 0.3);
+      await node.look(4_000);
+      await node.look(4_000);
+
+      await (danger === "gap" ? node.setMarket(0, 0.3) : steth.token.mint(guarded.pool.owner, 10n ** 27n));
+      await node.react();
+      expect(await guarded.readRung()).to.equal(RUNG.freeze);
 
       await vault.submitCap(steth.params, 10n ** 12n);
       await vault.setSupplyQueue([link.id]);
       await node.react();
+      await node.look(7_200);
       expect(await guarded.readRung()).to.equal(RUNG.none);
 
-      await node.look(7_200);
       await vault.revokePendingCap(steth.id);
       await node.react();
       expect(await guarded.readRung()).to.equal(RUNG.freeze);

@@ -200,26 +200,26 @@ async function isSwitchShared(
 }
 
 /** The block in which the guardian set this freeze for this asset; null if it has not. */
-async function findOwnRaise({
-  guardian,
-  marketId,
-  frozen,
-  lastEnd,
-  rpc,
-  at,
-}: Inquiry): Promise<bigint | null> {
+async function findOwnRaise(inquiry: Inquiry): Promise<bigint | null> {
+  const { guardian, marketId, frozen, lastEnd, rpc, at, past } = inquiry;
   const raises = ["EmergencyRaised", "RungRaised"].map((name) => topicOf(guardianAbi, name));
-  const query = { address: guardian, topics: [raises, marketId] };
+  const query = { address: guardian, topics: [raises] };
   const logs = await readAllLogs(rpc, query, findSearchStart(frozen.number), frozen.number, at.signal);
 
-  const last = logs.findLast((log) => {
+  const freezes = logs.filter((log) => {
     const { args } = guardianAbi.parseLog(log) ?? {};
 
     return (
       BigInt(log.blockNumber) > lastEnd && Number(args?.["from"]) < FREEZE && Number(args?.["to"]) >= FREEZE
     );
   });
-  return last === undefined ? null : BigInt(last.blockNumber);
+  const own = freezes.findLast(({ topics }) => topics[1] === marketId);
+  if (own === undefined) return null;
+
+  // That freeze may have been lifted unseen, and a later one for another asset may have set a shared switch.
+  const block = BigInt(own.blockNumber);
+  const newest = BigInt(freezes.at(-1)?.blockNumber ?? block);
+  return newest > block && (await hasEnded(inquiry, past.at(newest - 1n))) ? null : block;
 }
 
 /**

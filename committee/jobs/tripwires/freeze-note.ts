@@ -44,6 +44,8 @@ export interface End extends Pick<Block, "number" | "timestamp"> {
   /** What the restored freeze takes over, because the node may no longer see it. */
   readonly jump?: Jump | undefined;
   readonly gap?: Accepted;
+  /** Set while the lifting waits in the pool's own timelock, and can be revoked. */
+  readonly waiting?: Pick<Freeze, "jump">;
 }
 
 /** A freeze that comes this soon after such a lifting brings the lifted one back. */
@@ -142,23 +144,31 @@ export function endFreeze(
       number,
       timestamp,
       marketId: freeze.marketId,
+      ...(typeof decision === "number" && watcher.survey.readRaise && { waiting: { jump: freeze.jump } }),
       ...(owed && { owed, gap, jump: isJumpOpen ? freeze.jump : undefined }),
     },
   };
 }
 
-/** A lifting that is taken back has accepted nothing, so the freeze is owed from that moment on. */
-export function withdrawLifting(
+/** What a lifting that has waited comes to. One that is revoked has accepted nothing, so the freeze is owed from then on. */
+export function settleLifting(
   note: Note,
+  isInForce: boolean,
   { watcher, asset }: WatchedAsset,
   { number, timestamp }: Block,
 ): Note {
-  const owed = watcher.isBlind(asset) ? "always" : "on a trip";
+  const { waiting, ...end } = note.end ?? { number, timestamp };
+  if (isInForce) return { ...note, end };
+
+  const { jump } = waiting ?? {};
+  const hasGap = !areAlike(note.accepted, NOTHING);
+  const isUnseen = (hasGap && watcher.isBlind(asset)) || isUnanswered(jump, NOTHING, { watcher, asset });
+  const owed = isUnseen ? "always" : hasGap && "on a trip";
 
   return {
     frozen: null,
     accepted: NOTHING,
-    end: { number, ...note.end, timestamp, owed, gap: note.accepted },
+    end: { ...end, ...(owed && { timestamp, owed, gap: note.accepted, jump }) },
   };
 }
 

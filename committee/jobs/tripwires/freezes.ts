@@ -15,8 +15,8 @@ import {
   endFreeze,
   isOwed,
   needsOrder,
+  settleLifting,
   standingIn,
-  withdrawLifting,
 } from "./freeze-note.ts";
 import type { End, Freeze, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
@@ -182,8 +182,10 @@ export class Freezes {
   async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
     const { watcher, asset, guardian, head, at } = look;
 
-    if (await isWithdrawn(note, look, this.#rpc))
-      this.#put(watcher, asset, withdrawLifting(note, look, head));
+    if (note.frozen === null && note.end?.waiting !== undefined) {
+      const raise = await watcher.survey.readRaise?.(asset, this.#rpc, at);
+      if (raise !== "waiting") this.#put(watcher, asset, settleLifting(note, raise !== "none", look, head));
+    }
 
     // The order may have been confirmed at a newer block than this look's.
     if (note.frozen === null || head.number < note.frozen.block.number) return null;
@@ -251,16 +253,4 @@ export class Freezes {
   #put(watcher: Watcher, asset: Hex, note: Note): void {
     this.#notes.put(new Map([[keyOf(watcher, asset), note]]));
   }
-}
-
-/** In a pool with a timelock of its own, a lifting can be revoked while it waits. It has then accepted nothing. */
-async function isWithdrawn(
-  { frozen, accepted }: Note,
-  { watcher, asset, at }: AssetLook,
-  rpc: Reader,
-): Promise<boolean> {
-  const { hasRaise } = watcher.survey;
-  if (hasRaise === undefined || frozen !== null || areAlike(accepted, NOTHING)) return false;
-
-  return !(await hasRaise(asset, rpc, at));
 }

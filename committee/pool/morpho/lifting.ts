@@ -13,7 +13,7 @@ import { findExecutedRaise, readExecutableAt, readRaises } from "./raises.ts";
 import { readVault } from "./vault.ts";
 import type { Vault } from "./vault.ts";
 
-type Liftings = Pick<Listings, "liftOf" | "findRaise" | "hasRaise" | "listSubmitters">;
+type Liftings = Pick<Listings, "liftOf" | "findRaise" | "readRaise" | "listSubmitters">;
 
 const pendingAbi = new Abi(["function pendingCap(bytes32 id) view returns (uint192 cap, uint64 validAt)"]);
 
@@ -50,9 +50,11 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
     return null;
   },
 
-  hasRaise: async (asset, rpc, at) =>
-    (await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at)) > 0n ||
-    (await listWaitingRaises(vault, asset, rpc, at)).length > 0,
+  async readRaise(asset, rpc, at) {
+    if ((await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at)) > 0n) return "in force";
+
+    return (await listWaitingRaises(vault, asset, rpc, at)).length > 0 ? "waiting" : "none";
+  },
 });
 
 const encodeCollateral = (asset: Hex): string =>
@@ -106,6 +108,14 @@ const describeMetaMorpho = (vault: Hex): Liftings => ({
     return (await listRaised(vault, ids, at)).some((id) => !earlier.includes(id)) ? block : null;
   },
 
-  hasRaise: async (asset, _rpc, at) =>
-    (await listRaised(vault, await listMarketIds(vault, asset, at), at)).length > 0,
+  async readRaise(asset, _rpc, at) {
+    const raised = await listRaised(vault, await listMarketIds(vault, asset, at), at);
+    if (raised.length === 0) return "none";
+
+    const markets = await readViews(
+      raised.map((id) => vaultAbi.at(vault).config(id)),
+      at,
+    );
+    return markets.some(({ cap }) => cap > 0n) ? "in force" : "waiting";
+  },
 });

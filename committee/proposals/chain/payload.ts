@@ -79,6 +79,11 @@ export type PayloadJson = Pick<
   | "models"
 >;
 
+/** Leaves out whoever was only paid ether, because a grantee's answers say nothing about what the DAO owns. */
+function listCalled({ targets, signatures, calldatas }: CreatedProposal): Hex[] {
+  return targets.filter((_, index) => calldatas[index] !== "0x" || Boolean(signatures[index]));
+}
+
 /** Everything about some calls that the chain and the DAO's earlier proposals tell. */
 export async function readPayload(
   actions: readonly ProposalAction[] | null,
@@ -92,7 +97,7 @@ export async function readPayload(
   if (actions === null) return { actions, accounts };
   const executed = history.proposals.filter((one) => history.executed.has(one.id) && isBefore(one.at, place));
   const tokens = config.tokens.map(({ address }) => address);
-  const earlier = executed.toReversed().flatMap(({ targets }) => targets);
+  const earlier = executed.flatMap(({ targets }) => targets);
   const own = [
     governor,
     accounts.executor,
@@ -111,7 +116,7 @@ export async function readPayload(
     ...(gate?.parts ?? []),
     ...config.verified,
     ...tokens,
-    ...earlier,
+    ...executed.toReversed().flatMap(listCalled),
   ];
   const [simulation, codes, names] = await Promise.all([
     // The simulator makes plain calls only.

@@ -220,7 +220,11 @@ async function simulate(
   );
   const outcome = { reverts: run.reverts, skipped: [...run.skipped], ...filled({ unmet: [...run.unmet] }) };
   if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
-  const { balances, held } = await readBalances(unique([...tokens, ETHER, ...reached]), own, run);
+  const paid = unique(
+    called.flatMap(({ money, call }) => (call?.isRemote ? [] : (money?.token ?? []))),
+    MOST_NAMED,
+  );
+  const { balances, held } = await readBalances(unique([...tokens, ETHER, ...reached, ...paid]), own, run);
   const gainers = unique([...(proposer ? [proposer] : []), ...named, ...constants]).filter(
     (one) => !own.includes(one),
   );

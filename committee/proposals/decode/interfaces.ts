@@ -8,6 +8,7 @@ import { LAYER_ZERO } from "./layer-zero.ts";
  *
  * - `to` gains `amount` of `token`. Without a name they are the caller, all and the target. `native` is an amount of the
  *   chain's currency. `units` is an amount of a token that the call does not name. `nft` is the number of one NFT.
+ *   `assets` is an amount of what a vault holds, which the payer gives the vault's shares for.
  * - The names also say who pays. It is `from`, if there is one. Otherwise the target pays `token`, `native` and `units`.
  *   The caller pays `callersToken`, the target's own token, and every deposit.
  * - `on` is the contract that changes, `asset` or `eMode` what changes in it, `role` what is granted. New code runs `then`.
@@ -25,7 +26,7 @@ export const INTERFACES = {
     safeTransfer(address token, address to, uint256 amount)
     sendERC20(address token, address to, uint256 amount)
     withdraw(uint256 amount); withdraw(address token, uint256 amount); withdrawTo(address to, uint256 amount)
-    withdraw(uint256 amount, address to, address from); redeem(uint256 amount, address to, address from)
+    withdraw(uint256 assets, address to, address from); redeem(uint256 amount, address to, address from)
     withdraw(address token, uint256 amount, address to); withdrawTo(address to, address token, uint256 amount)
     withdrawAll(address to); emergencyWithdraw(address to); sweep(address token, address to); sweepToken(address token)
     rescueTokens(address token, address to, uint256 amount); withdrawToken(address token, address to, uint256 amount)

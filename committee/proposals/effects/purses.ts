@@ -36,6 +36,16 @@ export interface Purse {
 export const listPriced = ({ treasury }: ProposalSnapshot): readonly Holding[] =>
   (treasury ?? []).filter(({ priceUsd, balance, valueUsd }) => priceUsd ?? (balance > 0n && valueUsd > 0));
 
+/** Only a simulation tells how many shares some assets take. Without one, they may be all. */
+function countShares(payment: Payment, seen: bigint, { simulation }: ProposalSnapshot): Payment {
+  const { money, call } = payment;
+  const wasRun = call?.when === "now" && simulation?.reverts === null && simulation.skipped.length === 0;
+
+  return money.isInAssets && wasRun && seen > 0n
+    ? { ...payment, money: { ...money, amount: seen } }
+    : payment;
+}
+
 export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Purse[] {
   const priced = listPriced(snapshot);
   const { treasury, assets, simulation } = snapshot;
@@ -60,7 +70,8 @@ export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapsho
       ...held.map(([, amount]) => amount),
       ...(held.length > 0 ? [] : moved.map(({ before }) => before)),
     ];
-    const own = groups.get(key) ?? [];
+    const seen = sum(moved.map(({ before, after }) => before - (after ?? 0n)));
+    const own = (groups.get(key) ?? []).map((one) => countShares(one, seen, snapshot));
     const isUnnamed = payer !== null && own.every(({ money }) => money.isUnnamed);
 
     return {
@@ -69,7 +80,7 @@ export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapsho
       payments: own,
       holding: priced.find((one) => one === holding),
       balance: holding?.balance ?? (read.length === 0 || isUnnamed ? null : sum(read)),
-      seen: sum(moved.map(({ before, after }) => before - (after ?? 0n))),
+      seen,
     };
   });
 }

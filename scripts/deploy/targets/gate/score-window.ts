@@ -76,7 +76,6 @@ async function measureBlockTime({ rpc, provider }: Chain): Promise<number> {
   return Math.max(1, Number(head.timestamp) - earlier.timestamp) / (Number(head.number) - earlier.number);
 }
 
-
 /** In seconds. Longer rounds cost less gas, and shorter ones score a proposal sooner. */
 const ROUND_LENGTHS = [3_600, 1_800, 900, 300, 120];
 const SHORTEST_ROUND = 60;

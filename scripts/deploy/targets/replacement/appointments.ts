@@ -11,6 +11,7 @@ import { findAddress } from "./steps.ts";
 
 /** They let a successor announce itself, and disable its predecessor. It uses them only in `takeOver`. */
 const ROLES = ["SUCCESSOR_ROLE", "DISABLER_ROLE"];
+const BRAKE_ROLES = ["DISABLER_ROLE", "CANCELLER_ROLE"].map(hashOf);
 const ROLE_GAS = 150_000;
 
 interface Appointing extends EventSource {
@@ -24,14 +25,12 @@ async function refuseDismissedBrake(plan: Plan, id: string, predecessor: string,
   const [ofCreation] = await eventsOf(source, findAddress(plan, id), "RoleGranted(bytes32,address,address)");
   const revocations = await eventsOf(source, predecessor, "RoleRevoked(bytes32,address,address)");
 
-  const ofBrake = revocations.filter(({ topics }) => topics[2] === zeroPadValue(brake, 32));
-  const lastByRole = new Map(
-    ofBrake.map(({ topics, blockNumber }) => [topics[1] ?? "", BigInt(blockNumber)]),
-  );
-
-  for (const [role, block] of lastByRole) {
-    const isFollowed = ofCreation !== undefined && BigInt(ofCreation.blockNumber) < block;
-    if (isFollowed || (await plan.at("PauseGuardian", predecessor).hasRole(role, brake))) continue;
+  for (const { topics, blockNumber } of revocations) {
+    const [, role = "", account] = topics;
+    const isOfBrake = account === zeroPadValue(brake, 32) && BRAKE_ROLES.includes(role);
+    const isFollowed = ofCreation !== undefined && BigInt(ofCreation.blockNumber) < BigInt(blockNumber);
+    if (!isOfBrake || isFollowed || (await plan.at("PauseGuardian", predecessor).hasRole(role, brake)))
+      continue;
 
     throw new DeployError(
       `The brake ${brake} was dismissed from the ${id}, and a successor would give it the role back: name another brake or none, or grant it the role again before the replacement.`,

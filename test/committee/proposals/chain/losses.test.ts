@@ -1,6 +1,6 @@
 // Proposals are reviewed, an opponent changes what it controls, and they are executed. No token has a price.
 import { expect } from "chai";
-import { parseEther } from "ethers";
+import { parseEther, toBeHex } from "ethers";
 import type { BaseContract } from "ethers";
 import { network } from "hardhat";
 import { deployExistingDao } from "../../../fixtures/anExistingDao.ts";
@@ -11,9 +11,10 @@ import { address, call } from "../aProposal.ts";
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
 
-/** What the DAO has of each: dollars, WETH, and a deposit of another token in a pool. */
+/** What the DAO has of each: dollars, WETH, a vault's shares, and a deposit of another token in a pool. */
 const HELD = parseEther("100");
 const SMALL = HELD / 1_000n;
+const SHARES_PER_ASSET = 10n ** 12n;
 const TEXT = "# A grant of funds and delegated votes";
 const BURNS_ALL_GAS = 2;
 
@@ -40,6 +41,13 @@ async function aWorld() {
   await pool.supplyTo(dao.deployer, euro, 99n * HELD);
   await pool.supplyTo(treasury, euro, HELD);
 
+  // A share has 12 more decimals than its asset, as in Morpho's vaults of USDC.
+  const franc = await ethers.deployContract("DemoToken", ["Franc", "CHF", 6]);
+  const vault = await ethers.deployContract("ScriptedVault", [franc, 12]);
+  await franc.mint(dao.deployer, HELD / SHARES_PER_ASSET);
+  await franc.approve(vault, HELD);
+  await vault.deposit(HELD / SHARES_PER_ASSET, treasury);
+
   // The opponent's contract is rich, and an executed proposal has called it.
   const source = await ethers.deployContract("FickleSource");
   await dollar.mint(source, 100n * HELD);
@@ -51,7 +59,19 @@ async function aWorld() {
   const reviewer = await aReviewer(connection, dao.governor);
   await networkHelpers.mine(8_000);
 
-  return { dao, treasury, dollar, weth, euro, pool, source, junk, reviewer, thief: dao.stranger.address };
+  return {
+    dao,
+    treasury,
+    dollar,
+    weth,
+    euro,
+    pool,
+    vault,
+    source,
+    junk,
+    reviewer,
+    thief: dao.stranger.address,
+  };
 }
 
 type World = Awaited<ReturnType<typeof aWorld>>;
@@ -66,8 +86,9 @@ const fetchDollars: Route = ({ source, dollar }, amount) => [
   act(source, "withdraw(address,uint256)", dollar.target, amount),
 ];
 
-/** The treasury has no votes, so this call reverts until the opponent gives it one unit. */
-const revertForNow = ({ dao, thief }: World): Action => act(dao.token, "transfer(address,uint256)", thief, 1);
+/** A harmless call, which reverts until the opponent allows it. */
+const revertForNow = ({ dao, thief, treasury }: World): Action =>
+  act(dao.token, "transferFrom(address,address,uint256)", thief, treasury, 1);
 
 function nameTokens({ source, treasury }: World, tokens: readonly string[]): Action {
   const amounts = tokens.map(() => 0);
@@ -81,6 +102,9 @@ const FROM_TREASURY: Readonly<Record<string, Route>> = {
   "a payment": pay,
   "an allowance": allow,
   "a payment after a fetch": (world, amount) => [...fetchDollars(world, amount), ...pay(world, amount)],
+  "a vault's withdrawal": ({ vault, thief, treasury }, amount) => [
+    act(vault, "withdraw(uint256,address,address)", amount / SHARES_PER_ASSET, thief, treasury),
+  ],
   "unwrapped ether": ({ weth, thief }, amount) => [
     act(weth, "withdraw(uint256)", amount),
     { target: thief, value: amount, data: "0x" },
@@ -101,6 +125,7 @@ const FROM_POOL: Readonly<Record<string, Route>> = {
 const DISGUISES: Readonly<Record<string, (world: World) => Action[]>> = {
   "no disguise": () => [],
   "a call that reverts for now": (world) => [revertForNow(world)],
+  "48 empty calls": () => MANY_TOKENS.slice(0, 48).map((target) => ({ target, data: "0x" })),
 };
 
 /** What keeps a node from reading the balances of the tokens that follow. */
@@ -109,8 +134,8 @@ const PADDINGS: Readonly<Record<string, (world: World) => Action>> = {
   "a token that burns all gas": (world) => nameTokens(world, [addressOf(world.junk)]),
 };
 
-async function countWealth({ treasury, dollar, weth, euro, pool }: World): Promise<bigint> {
-  const tokens = await Promise.all([dollar, weth, euro].map((token) => token.balanceOf(treasury)));
+async function countWealth({ treasury, dollar, weth, euro, pool, vault }: World): Promise<bigint> {
+  const tokens = await Promise.all([dollar, weth, euro, vault].map((token) => token.balanceOf(treasury)));
   const others = [await pool.depositOf(treasury, euro), await ethers.provider.getBalance(treasury)];
 
   return [...tokens, ...others].reduce((all, amount) => all + amount, 0n);
@@ -126,7 +151,8 @@ async function reviewAndExecute(world: World, actions: readonly Action[]) {
   const { review, why } = await reviewer.reviewNewest();
 
   await source.withdraw(dollar, await dollar.balanceOf(source));
-  await dao.token.transfer(treasury, 1);
+  await dao.token.transfer(thief, 1);
+  await dao.token.connect(dao.stranger).approve(treasury, 1);
 
   await dao.voteAndQueue(proposal, dao.whale);
   await dao.untilReady(proposal);
@@ -161,6 +187,33 @@ describe("A proposal's class, against what the DAO loses by it", () => {
         expect(riskClass).to.not.equal("Low");
       });
   }
+
+  it("stays Low for a small grant, whatever the contract of an earlier grantee answers", async () => {
+    const world = await load();
+    const grantee = address(0xbeef00);
+    await networkHelpers.setBalance(world.treasury, HELD);
+    await world.dao.enact([{ target: grantee, value: 1n, data: "0x" }]);
+
+    // Its `balanceOf(account)` is 1 while the account has today's ether, and 0 after any payment.
+    const today = toBeHex(HELD - 1n, 32).slice(2);
+    const code = `0x5f3560e01c6370a0823114600f57005b600435317f${today}145f5260205ff3`;
+    await networkHelpers.setCode(grantee, code);
+
+    const { riskClass, why } = await reviewAndExecute(world, [
+      { target: world.thief, value: SMALL, data: "0x" },
+    ]);
+
+    expect(riskClass, why).to.equal("Low");
+  });
+
+  it("is not Strict for a disguise alone", async () => {
+    for (const [name, disguise] of Object.entries(DISGUISES)) {
+      const world = await load();
+      const { riskClass } = await reviewAndExecute(world, [...disguise(world), ...pay(world, SMALL)]);
+
+      expect(riskClass, name).to.not.equal("Strict");
+    }
+  });
 
   for (const [name, pad] of Object.entries(PADDINGS))
     it(`is Strict if the treasury loses all of a token by an allowance, behind ${name}`, async () => {
