@@ -219,6 +219,8 @@ const asset = z.strictObject({
   decimals: known(count.max(77, "must be at most 77")),
   /** Set on a collection of NFTs (ERC-721). Its balances count NFTs. */
   isNft: flag.optional(),
+  /** Of a vault that a call withdraws from: the shares that 10^30 units of its asset are worth. */
+  quotedShares: amount.optional(),
   /** Of the DAO's accounts and of whoever else pays. */
   balances: z.record(address, amount).default({}),
   /** The token that this contract pays out, where it is none itself. */

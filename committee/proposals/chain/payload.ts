@@ -14,6 +14,7 @@ import { ETHER, effectsOf, namedAddresses } from "../effects/called.ts";
 import type { Effect } from "../effects/called.ts";
 import { mayNameNft } from "../effects/nfts.ts";
 import { precedentOf } from "../effects/precedent.ts";
+import { QUOTED_ASSETS } from "../effects/purses.ts";
 import { findDelegator, isDelegationOf } from "../effects/voting-power.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
 import { nameModels } from "./model-names.ts";
@@ -238,6 +239,7 @@ function describeContracts(
 
 const comptrollerAbi = new Abi(["function getCompAddress() view returns (address)"]);
 const erc165Abi = new Abi(["function supportsInterface(bytes4 id) view returns (bool)"]);
+const vaultAbi = new Abi(["function convertToShares(uint256 assets) view returns (uint256)"]);
 const ERC_721 = "0x80ac58cd";
 const MOST_ASSETS = 200;
 type Assets = NonNullable<ProposalJson["assets"]>;
@@ -279,9 +281,10 @@ async function readAssets(
       ),
     ];
     const holders = moved.has(named) ? [...new Set([...own, ...payers])] : [];
+    const isVault = payments.some((one) => one.token === token && one.assets !== undefined);
     return {
       ...(token === named ? {} : { [named]: { pays: token } }),
-      ...(await readAsset(token, holders, at)),
+      ...(await readAsset(token, holders, isVault, at)),
     };
   };
   try {
@@ -296,7 +299,12 @@ async function readAssets(
   }
 }
 
-async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Promise<Assets> {
+async function readAsset(
+  token: Hex,
+  holders: readonly Hex[],
+  isVault: boolean,
+  at: Dao["at"],
+): Promise<Assets> {
   const { reader, blockHash, signal } = at;
   const ether = async (holder: Hex) =>
     BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
@@ -320,6 +328,9 @@ async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Pr
   const held = holders.flatMap((holder, i) =>
     typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : [],
   );
+  const [shares] = isVault
+    ? await readOptionalViews([vaultAbi.at(token).convertToShares(QUOTED_ASSETS)], at)
+    : [];
   // Whoever deployed the token chose its symbol.
   const isPlain = typeof symbol === "string" && /^[\w.+₮-]{1,24}$/.test(symbol);
   return {
@@ -327,6 +338,7 @@ async function readAsset(token: Hex, holders: readonly Hex[], at: Dao["at"]): Pr
       symbol: isPlain ? symbol : null,
       decimals: Number(decimals),
       ...(isNft && { isNft }),
+      ...(typeof shares === "bigint" && { quotedShares: String(shares) }),
       balances: Object.fromEntries(held),
     },
   };

@@ -63,8 +63,8 @@ export interface Money {
   readonly isComp?: true;
   /** Set if the call does not name the token, so that `token` is only the contract that pays. */
   readonly isUnnamed?: true;
-  /** Set if `token` is a vault's share, and the call names only the assets that the shares are to be worth. */
-  readonly isInAssets?: true;
+  /** What the shares are to be worth, if `token` is a vault's share and the call names only the vault's assets. */
+  readonly assets?: bigint;
 }
 
 /** An effect with its words, and how bad it is: from 0 to 1. */
@@ -215,7 +215,7 @@ function moneyOf(call: DecodedCall, kind: FunctionKind, fields: Fields): Money {
     amount: typeof paid === "bigint" && paid < UNLIMITED ? paid : null,
     ...(isComp ? { isComp } : {}),
     ...(isUnnamed ? { isUnnamed } : {}),
-    ...("assets" in fields ? { isInAssets: true } : {}),
+    ...(typeof fields.assets === "bigint" && fields.assets < UNLIMITED ? { assets: fields.assets } : {}),
   };
 }
 

@@ -15,6 +15,7 @@ import { countNft } from "./nfts.ts";
 import { keyOf, withChanges } from "./observed.ts";
 import { NOTABLE, PARAMETERS, SERIOUS, SLIGHT } from "./parameters.ts";
 import { habitOf, repeatOf } from "./precedent.ts";
+import { countShares } from "./purses.ts";
 import { isSeating } from "./seating.ts";
 import { describeEffect, describeLoans } from "./sentences.ts";
 import { isUnknown, unreadIn, weighUnknown } from "./unread.ts";
@@ -38,7 +39,7 @@ export function accountOf(snapshot: ProposalSnapshot): Account | null {
   const known = accounts.get(snapshot);
   if (known !== undefined) return known;
   const calls = decodeActions(snapshot.actions, snapshot.functions).map((call) => markNoCode(call, snapshot));
-  const called = effectsOf(calls).map((effect) => countNft(effect, snapshot));
+  const called = effectsOf(calls).map((effect) => countShares(countNft(effect, snapshot), snapshot));
   const all = withChanges(called, snapshot.simulation);
   const guessed = new Set(all.flatMap(({ guess, call }) => (guess === undefined ? [] : call)));
   const isPayment = ({ money, kind }: Effect) => money !== undefined && kind !== "mint";

@@ -36,14 +36,18 @@ export interface Purse {
 export const listPriced = ({ treasury }: ProposalSnapshot): readonly Holding[] =>
   (treasury ?? []).filter(({ priceUsd, balance, valueUsd }) => priceUsd ?? (balance > 0n && valueUsd > 0));
 
-/** Only a simulation tells how many shares some assets take. Without one, they may be all. */
-function countShares(payment: Payment, seen: bigint, { simulation }: ProposalSnapshot): Payment {
-  const { money, call } = payment;
-  const wasRun = call?.when === "now" && simulation?.reverts === null && simulation.skipped.length === 0;
+/** The amount of a vault's assets, in their smallest unit, for which a snapshot holds the number of shares. */
+export const QUOTED_ASSETS = 10n ** 30n;
 
-  return money.isInAssets && wasRun && seen > 0n
-    ? { ...payment, money: { ...money, amount: seen } }
-    : payment;
+/** The effect with shares in the place of a vault's assets. Where the rate is not known, they may be all. */
+export function countShares(effect: Effect, { assets }: Pick<ProposalSnapshot, "assets">): Effect {
+  const { money, call } = effect;
+  if (money?.assets === undefined || call?.isRemote) return effect;
+
+  const rate = assets[money.token]?.quotedShares ?? 0n;
+  const amount = (money.assets * rate) / QUOTED_ASSETS;
+
+  return rate === 0n ? effect : { ...effect, money: { ...money, amount } };
 }
 
 export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapshot): Purse[] {
@@ -70,8 +74,7 @@ export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapsho
       ...held.map(([, amount]) => amount),
       ...(held.length > 0 ? [] : moved.map(({ before }) => before)),
     ];
-    const seen = sum(moved.map(({ before, after }) => before - (after ?? 0n)));
-    const own = (groups.get(key) ?? []).map((one) => countShares(one, seen, snapshot));
+    const own = groups.get(key) ?? [];
     const isUnnamed = payer !== null && own.every(({ money }) => money.isUnnamed);
 
     return {
@@ -80,7 +83,7 @@ export function pursesOf(payments: readonly Payment[], snapshot: ProposalSnapsho
       payments: own,
       holding: priced.find((one) => one === holding),
       balance: holding?.balance ?? (read.length === 0 || isUnnamed ? null : sum(read)),
-      seen,
+      seen: sum(moved.map(({ before, after }) => before - (after ?? 0n))),
     };
   });
 }

@@ -44,13 +44,14 @@ async function aWorld() {
   // A share has 12 more decimals than its asset, as in Morpho's vaults of USDC.
   const franc = await ethers.deployContract("DemoToken", ["Franc", "CHF", 6]);
   const vault = await ethers.deployContract("ScriptedVault", [franc, 12]);
-  await franc.mint(dao.deployer, HELD / SHARES_PER_ASSET);
+  await franc.mint(dao.deployer, HELD);
   await franc.approve(vault, HELD);
   await vault.deposit(HELD / SHARES_PER_ASSET, treasury);
 
   // The opponent's contract is rich, and an executed proposal has called it.
   const source = await ethers.deployContract("FickleSource");
   await dollar.mint(source, 100n * HELD);
+  await vault.deposit(HELD / SHARES_PER_ASSET, source);
   await dao.enact([{ target: addressOf(source), data: "0x" }]);
 
   const junk = await ethers.deployContract("JunkToken");
@@ -86,6 +87,10 @@ const fetchDollars: Route = ({ source, dollar }, amount) => [
   act(source, "withdraw(address,uint256)", dollar.target, amount),
 ];
 
+const withdrawFromVault: Route = ({ vault, thief, treasury }, amount) => [
+  act(vault, "withdraw(uint256,address,address)", amount / SHARES_PER_ASSET, thief, treasury),
+];
+
 /** A harmless call, which reverts until the opponent allows it. */
 const revertForNow = ({ dao, thief, treasury }: World): Action =>
   act(dao.token, "transferFrom(address,address,uint256)", thief, treasury, 1);
@@ -102,8 +107,10 @@ const FROM_TREASURY: Readonly<Record<string, Route>> = {
   "a payment": pay,
   "an allowance": allow,
   "a payment after a fetch": (world, amount) => [...fetchDollars(world, amount), ...pay(world, amount)],
-  "a vault's withdrawal": ({ vault, thief, treasury }, amount) => [
-    act(vault, "withdraw(uint256,address,address)", amount / SHARES_PER_ASSET, thief, treasury),
+  "a vault's withdrawal": withdrawFromVault,
+  "a vault's withdrawal after a fetch of its shares": (world, amount) => [
+    act(world.source, "withdraw(address,uint256)", world.vault.target, amount - amount / 1_000n),
+    ...withdrawFromVault(world, amount),
   ],
   "unwrapped ether": ({ weth, thief }, amount) => [
     act(weth, "withdraw(uint256)", amount),
@@ -143,14 +150,14 @@ async function countWealth({ treasury, dollar, weth, euro, pool, vault }: World)
 
 /** The review at the start of the vote, and what the DAO has lost after the execution. */
 async function reviewAndExecute(world: World, actions: readonly Action[]) {
-  const { dao, treasury, dollar, source, reviewer, thief } = world;
+  const { dao, treasury, dollar, vault, source, reviewer, thief } = world;
   const before = await countWealth(world);
 
   const proposal = await dao.propose(actions, TEXT);
   await dao.untilVote(proposal);
   const { review, why } = await reviewer.reviewNewest();
 
-  await source.withdraw(dollar, await dollar.balanceOf(source));
+  for (const token of [dollar, vault]) await source.withdraw(token, await token.balanceOf(source));
   await dao.token.transfer(thief, 1);
   await dao.token.connect(dao.stranger).approve(treasury, 1);
 
@@ -204,6 +211,15 @@ describe("A proposal's class, against what the DAO loses by it", () => {
     ]);
 
     expect(riskClass, why).to.equal("Low");
+  });
+
+  it("counts each of several withdrawals from a vault once", async () => {
+    const world = await load();
+    const grants = Array.from({ length: 6 }, () => withdrawFromVault(world, HELD / 100n));
+    const { riskClass, loss, why } = await reviewAndExecute(world, grants.flat());
+
+    expect(loss).to.equal((6n * HELD) / 100n);
+    expect(riskClass, why).to.not.equal("Strict");
   });
 
   it("is not Strict for a disguise alone", async () => {
