@@ -80,6 +80,7 @@ export default tseslint.config(
     ignores: [
       "committee/lib/{abi-decoder,calls}.ts",
       "scripts/deploy/engine/plan.ts",
+      "scripts/local-chain/exchange.ts",
       "scripts/proposals/draft-call.ts",
       "scripts/demo/**",
     ],

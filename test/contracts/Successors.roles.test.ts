@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { FunctionFragment, ZeroAddress, ZeroHash, id as hashOfText } from "ethers";
-import type { BaseContract, Signer } from "ethers";
+import type { Addressable, BaseContract, Signer } from "ethers";
 import { network } from "hardhat";
 import { revertDataOf } from "../../scripts/deploy/engine/record.ts";
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
@@ -40,7 +40,7 @@ async function aReplacement([name, nextName, listArguments]: (typeof KINDS)[numb
   const first = listArguments(world);
 
   const links = Object.entries<unknown>(libraries).map(async ([id, library]) => {
-    return [id.split(":").at(-1)!, await ethers.resolveAddress(library as BaseContract)] as const;
+    return [id.split(":").at(-1)!, await ethers.resolveAddress(library as Addressable)] as const;
   });
   const args = [...first, admin, brake];
   const deployed: BaseContract = await (release === undefined

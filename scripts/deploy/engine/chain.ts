@@ -146,7 +146,9 @@ export function createSender(
 
   /** geth takes one transaction at a time from an account with a delegation (EIP-7702), and its pool lags behind its blocks. */
   const submit = async (title: string, call: WalletCall) => {
-    for (const end = clock.now() + PATIENCE_MS; clock.now() < end; await clock.sleep(1_000, FOREVER)) {
+    const end = clock.now() + PATIENCE_MS;
+
+    while (clock.now() < end) {
       const wallet = createGasWallet(key, chainId, rpc, NO_STORE);
       try {
         return { wallet, sent: await wallet.submit(call, undefined, FOREVER) };
@@ -156,6 +158,8 @@ export function createSender(
           throw new DeployError(`${address} cannot pay for "${title}": send it currency.`, error);
         if (!error.message.includes("delegated account")) throw error;
       }
+
+      await clock.sleep(1_000, FOREVER);
     }
 
     throw new DeployError(

@@ -70,6 +70,10 @@ const commandOf = (file: string): string | undefined =>
 const mayImportCommands = (file: string): boolean =>
   dirname(file) === "scripts" || isIn(file, "app", "scripts/tools", "test");
 
+/** The backtests and the study of the bands measure `assess` itself, so they run its code. */
+const studiesAssess = (from: string, to: string): boolean =>
+  isIn(from, "research") && isIn(to, "scripts/assess");
+
 /** These rules hold for types too. */
 function findFaultBetweenParts({ from, to }: Import): string | null {
   if (isProduct(from) && isIn(to, "research", "scripts/tools")) {
@@ -86,7 +90,12 @@ function findFaultBetweenParts({ from, to }: Import): string | null {
   }
 
   const command = commandOf(to);
-  if (command !== undefined && command !== commandOf(from) && !mayImportCommands(from)) {
+  if (
+    command !== undefined &&
+    command !== commandOf(from) &&
+    !mayImportCommands(from) &&
+    !studiesAssess(from, to)
+  ) {
     return `Only its own command imports scripts/${command}/: move what others need into a folder that is named for it.`;
   }
   if (
