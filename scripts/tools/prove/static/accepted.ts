@@ -13,6 +13,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   "immutable-states": {
     "CometV3CollateralAdapter._version, CometV3CollateralAdapter._implementation":
       "`check` runs the constructor again and compares the code, so that must not hold what the DAO may change.",
+    "HookSuccessor._former, HookSuccessor._firstChange, CancellerClasses._createdAt, CancellerClasses._clockAtCreation":
+      "`check` runs the constructor again and compares the code, so that must not depend on the moment of the creation.",
   },
   assembly: {
     "MorphoRoutes._ask": "Copies no more of a route's answer than was asked for.",
@@ -158,6 +160,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "Replaceable.handOver, HookSuccessor._holdsOnPredecessor":
+      "A takeover must follow every change of a role or none (U3). Only the DAO and the holders of roles lengthen the list.",
     "BreakwaterSuite.list": "It reads the markets of its own oracle, and runs only in tests.",
     "SampledSkillLedger.seedFeed":
       "It asks the oracle, which lists 64 markets at most, and usually stops at the first.",
@@ -200,7 +204,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   "reentrancy-benign": {
     "SuccessorCaps.takeOver, SuccessorDeleverager.takeOver, SuccessorGuardian.takeOver":
-      "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which call nobody back.",
+      "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which calls back only to grant and revoke roles.",
     "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
     "PauseGuardian.setPolicy":
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
@@ -225,8 +229,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
-    "SuccessorGuardian._raisesLeft, SuccessorGuardian._readFormerState":
-      "Each needs its own part of the predecessor's `stateOf`.",
     "CompoundV2Interest._hasTimestamp, CompoundV2PauseAdapter._isWoundDown, CompoundV2PauseAdapter.isFreezeUndone, VenusCollateralAdapter._readRatios, VenusCollateralAdapter.eModesOf, VenusPauseAdapter.isFreezeUndone, VenusSwitches.backsLoans":
       "Takes some members of a tuple. A reserve factor that is not answered reads as 0, and such a market cannot be deprecated.",
     "CompoundV2CapAdapter._forward": "Compound's setters of caps return nothing.",
@@ -301,7 +303,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
-    "CompoundV2PauseAdapter._isWoundDown, PauseGuardian._ask": "Asks whether a contract has the function.",
+    "CompoundV2PauseAdapter._isWoundDown, HookSuccessor.constructor, PauseGuardian._ask":
+      "Asks whether a contract has the function.",
     "GovernorRehearsal.rehearse": "A step that fails is part of the result.",
     "CompoundV2PauseAdapter._send": "A refusal may revert or return a code, so the switch is read back.",
     "CompoundV2Interest._follows": "Asks whether a market has the getter.",
