@@ -62,6 +62,7 @@ describe("The guardian and its adapters, whatever roles they hold", () => {
       "disable",
       "emergencyRaise",
       "grantRole",
+      "handOver",
       "raiseOne",
       "rehearse",
       "renounceRole",

@@ -86,16 +86,18 @@ export async function openLoans(kept: Kept, count: number, weth = 20) {
   return owners;
 }
 
-/** Writes addresses without a loan into the deleverager's list, whose array stands in slot 1. */
+const BORROWERS_SLOT = 5n;
+
+/** Writes addresses without a loan into the deleverager's list. */
 export async function addEmptyOptIns(
   { connection, deleverager, address }: Kept,
   count: bigint,
 ): Promise<void> {
   const write = (slot: bigint, value: bigint) =>
     connection.ethers.provider.send("hardhat_setStorageAt", [address, toBeHex(slot, 32), toBeHex(value, 32)]);
-  const [known, first] = [await deleverager.borrowerCount(), BigInt(keccak256(toBeHex(1, 32)))];
+  const [known, first] = [await deleverager.borrowerCount(), BigInt(keccak256(toBeHex(BORROWERS_SLOT, 32)))];
   for (let i = known; i < known + count; i++) await write(first + i, 0x1000n + i);
-  await write(1n, known + count);
+  await write(BORROWERS_SLOT, known + count);
 }
 
 /** Aave's pool keeps its reserves in this slot. A reserve's third word ends in the index of its debts. */
