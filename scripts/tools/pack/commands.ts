@@ -8,7 +8,13 @@ import { CONTRACTS_TARBALL } from "../../init/project.ts";
 import { writeArtifacts } from "./artifacts.ts";
 import { writeContracts } from "./contracts.ts";
 import { writeDeclarations } from "./declarations.ts";
-import { listExports, PUBLIC_MODULES, readReleasedModules, writeForwarders } from "./modules.ts";
+import {
+  extendSplitModules,
+  listExports,
+  PUBLIC_MODULES,
+  readReleasedModules,
+  writeForwarders,
+} from "./modules.ts";
 import type { ReleasedModule } from "./modules.ts";
 import { findFiles, makeTarball, read, ROOT, writeTo } from "./sources.ts";
 import type { Write } from "./sources.ts";
@@ -69,6 +75,7 @@ export async function writeCommands(folder = "dist"): Promise<string> {
     ...writeUniswap(write),
   ];
   writeThirdParty(uses, write);
+  extendSplitModules(released, folder);
 
   writeManifest(released, write);
   return folder;

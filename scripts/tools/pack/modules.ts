@@ -1,5 +1,5 @@
 // What programs may import from the package `breakwater`.
-import { existsSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { read, ROOT } from "./sources.ts";
 import type { Write } from "./sources.ts";
@@ -56,23 +56,40 @@ export function readReleasedModules(table = read(TABLE)): readonly ReleasedModul
   });
 }
 
+const toJavaScript = (source: string): string => source.replace(/\.ts$/, ".js");
+
+/** Whether a module is still at its path, although some of its exports have moved. */
+const isSplit = ({ path, sources, hasMoved }: ReleasedModule): boolean =>
+  hasMoved && path.endsWith(".js") && sources.map(toJavaScript).includes(path);
+
+function forwardExports({ path, sources }: ReleasedModule): string {
+  return sources
+    .map(toJavaScript)
+    .filter((target) => target !== path)
+    .map((target) => posix.relative(posix.dirname(path), target))
+    .map((target) => `export * from "${target.startsWith(".") ? "" : "./"}${target}";\n`)
+    .join("");
+}
+
 /** Writes a file at the old path of each module that has moved, with its type declarations. Data files are copied. */
 export function writeForwarders(modules: readonly ReleasedModule[], write: Write): void {
-  for (const { path, sources } of modules.filter(({ hasMoved }) => hasMoved)) {
+  for (const moved of modules.filter((one) => one.hasMoved && !isSplit(one))) {
+    const { path, sources } = moved;
     if (!path.endsWith(".js")) {
       write(path, readFileSync(join(ROOT, sources[0] ?? path)));
       continue;
     }
 
-    const targets = sources.map((source) =>
-      posix.relative(posix.dirname(path), source).replace(/\.ts$/, ".js"),
-    );
-    const lines = targets.map(
-      (target) => `export * from "${target.startsWith(".") ? "" : "./"}${target}";\n`,
-    );
+    write(path, forwardExports(moved));
+    write(path.replace(/\.js$/, ".d.ts"), forwardExports(moved));
+  }
+}
 
-    write(path, lines.join(""));
-    write(path.replace(/\.js$/, ".d.ts"), lines.join(""));
+/** Adds the exports that have moved to each split module. Its code and its declarations must be in the folder already. */
+export function extendSplitModules(modules: readonly ReleasedModule[], folder: string): void {
+  for (const split of modules.filter(isSplit)) {
+    for (const file of [split.path, split.path.replace(/\.js$/, ".d.ts")])
+      appendFileSync(join(ROOT, folder, file), forwardExports(split));
   }
 }
 
