@@ -43,7 +43,7 @@ async function aReplacement([name, nextName, listArguments]: (typeof KINDS)[numb
     return [id.split(":").at(-1)!, await ethers.resolveAddress(library as Addressable)] as const;
   });
   const args = [...first, admin, brake];
-  const deployed: BaseContract = await (release === undefined
+  const deployed: Addressable = await (release === undefined
     ? ethers.deployContract(name as string, args, { libraries })
     : deployReleased(release, name, args, admin, new Map(await Promise.all(links))));
   const former = await ethers.getContractAt("PauseGuardian", deployed, admin);
