@@ -43,7 +43,7 @@ async function aReplacement([name, nextName, listArguments]: (typeof KINDS)[numb
     return [id.split(":").at(-1)!, await ethers.resolveAddress(library as Addressable)] as const;
   });
   const args = [...first, admin, brake];
-  const deployed: Addressable = await (release === undefined
+  const deployed = await (release === undefined
     ? ethers.deployContract(name as string, args, { libraries })
     : deployReleased(release, name, args, admin, new Map(await Promise.all(links))));
   const former = await ethers.getContractAt("PauseGuardian", deployed, admin);
@@ -69,7 +69,10 @@ const listRoles = (hook: Pick<BaseContract, "getFunction">, ...accounts: unknown
   Promise.all(accounts.flatMap((account) => ROLES.map((role) => hook.getFunction("hasRole")(role, account))));
 
 /** Each function that changes state, called with zeros, and the name of the error that it reverts with. */
-async function tryAll(contract: BaseContract, from: Signer): Promise<Map<string, string | undefined>> {
+async function tryAll(
+  contract: Pick<BaseContract, "interface" | "getAddress">,
+  from: Signer,
+): Promise<Map<string, string | undefined>> {
   const errors = new Map<string, string | undefined>();
 
   for (const fragment of contract.interface.fragments) {

@@ -1,14 +1,15 @@
-import { decodeRlp } from "ethers";
+import { decodeRlp, ZeroHash } from "ethers";
 import type { Endpoint } from "../../committee/chain/endpoint.ts";
 import { ChainError } from "../../committee/chain/errors.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
+import { guardianAbi } from "../../committee/lib/abi.ts";
 import { keccakOf } from "../../committee/lib/abi-words.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { Chain } from "./chain.ts";
 import { execute, isTransaction, revertData } from "./contracts.ts";
 import type { Call } from "./contracts.ts";
 import { aggregate3 } from "./multicall.ts";
-import { AT, CHAIN_ID, DEPLOYER } from "./state.ts";
+import { AT, CHAIN_ID, DEPLOYER, WATCHED } from "./state.ts";
 import type { Block } from "./state.ts";
 import { read } from "./views.ts";
 import type { World } from "./world.ts";
@@ -23,6 +24,30 @@ const revert = (data: Hex) => new ChainError("CALL_REVERTED", "The call reverts.
 function blockAt(chain: Chain, tag: Tag): Block | undefined {
   if (typeof tag !== "string") return chain.byHash.get(tag.blockHash);
   return tag.startsWith("0x") ? chain.blocks[Number(tag)] : chain.head;
+}
+
+interface LogFilter {
+  readonly address?: Hex;
+  readonly topics?: readonly unknown[];
+  readonly fromBlock: Hex;
+  readonly toBlock: Hex;
+}
+
+/** The simulated DAO lifts a freeze without a timelock, so the guardian's raises are the only events that nodes need. */
+function listRaises(chain: Chain, { address, topics = [], fromBlock, toBlock }: LogFilter): object[] {
+  if (address !== AT.guardian) return [];
+
+  const logs = chain.blocks.slice(Number(fromBlock), Number(toBlock) + 1).flatMap((block) => {
+    const { number, hash, state, parent } = block;
+    const before = (parent ?? block).state.ladder;
+    if (state.ladder.nonce === before.nonce) return [];
+
+    const args = [WATCHED, before.nonce, before.rung, state.ladder.rung, 0, ZeroHash, DEPLOYER];
+    const place = { blockNumber: quantity(number), blockHash: hash, transactionHash: hash, logIndex: "0x0" };
+    return { address, ...place, ...guardianAbi.encodeEventLog("EmergencyRaised", args) };
+  });
+
+  return logs.filter((log) => [topics[0]].flat().includes(log.topics[0]));
 }
 
 function call(chain: Chain, asked: Call, tag: Tag, isSimulation = false): Hex {
@@ -94,9 +119,8 @@ function answer(
       return quantity(200_000);
     case "eth_maxPriorityFeePerGas":
       return GWEI;
-    // The simulated DAO lifts a freeze without a timelock, and nodes ask for no other events.
     case "eth_getLogs":
-      return [];
+      return listRaises(chain, first as LogFilter);
     case "eth_feeHistory":
       return { reward: [[GWEI]] };
     case "eth_getBalance":
