@@ -35,7 +35,8 @@ contract PayloadSimulator is IPayloadSimulator, Proxy {
     uint256 private constant STIPEND = 2_300;
 
     /// @notice Delegates a plain transfer of ether to the timelock's own code, which accepts or rejects it.
-    /// @dev The stipend, with which WETH9 pays, does not cover a delegation. Such a transfer is accepted.
+    /// @dev WETH9 sends ether with 2,300 gas, which is too little for a delegatecall. The simulator therefore accepts
+    /// such a transfer without asking the timelock.
     receive() external payable {
         if (gasleft() > STIPEND) _fallback();
     }
