@@ -93,13 +93,23 @@ export interface Listings {
         reopening: Reopening,
       ) => Promise<bigint | null>)
     | undefined;
-  /** How far such a lifting of the asset is. It is "none" once it is revoked. */
+  /** Names the raises of which that lifting consists, for `readRaise`. */
+  readonly nameRaises?:
+    | ((
+        submittedIn: bigint,
+        rpc: Pick<Rpc, "send" | "head">,
+        at: PinnedReader,
+        reopening: Reopening,
+      ) => Promise<readonly Hex[]>)
+    | undefined;
+  /** How far such a lifting is. It is "none" once it is revoked. Where its raises are not known, any of the asset's counts. */
   readonly readRaise?:
     | ((
         asset: Hex,
+        raises: readonly Hex[] | undefined,
         rpc: Pick<Rpc, "send" | "head">,
         at: PinnedReader,
-      ) => Promise<"waiting" | "in force" | "none">)
+      ) => Promise<"waiting" | "in force" | "none" | "unknown">)
     | undefined;
   /** The accounts that may submit such a lifting. */
   readonly listSubmitters?: ((at: PinnedReader) => Promise<readonly Hex[]>) | undefined;

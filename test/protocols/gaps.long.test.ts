@@ -152,6 +152,76 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
       expect(await guarded.readRung()).to.equal(RUNG.freeze);
     });
 
+  if (name === "metaMorpho")
+    it("W6 freezes again once the lifting is revoked, although an older raise has taken effect meanwhile", async () => {
+      const guarded = await open();
+      const { vault, morpho, link, steth } = guarded.pool.world as WorldOf<"metaMorpho">;
+      const unlisted = { ...steth.params, oracle: link.params.oracle };
+      await morpho.createMarket(unlisted);
+      await vault.submitCap(unlisted, 10n ** 12n);
+      const node = await startNode(guarded);
+      await node.look(VAULT_TIMELOCK);
+      await node.setMarket(0, 0.3);
+
+      await vault.submitCap(steth.params, 10n ** 12n);
+      await vault.setSupplyQueue([link.id]);
+      await node.react();
+      await vault.acceptCap(unlisted);
+      await node.react();
+      expect(await guarded.readRung()).to.equal(RUNG.none);
+
+      await vault.revokePendingCap(steth.id);
+      await node.react();
+      expect(await guarded.readRung()).to.equal(RUNG.freeze);
+    });
+
+  if (name === "vaultV2")
+    it("W6 does not take a waiting raise for a revoked one while the endpoint gives no logs", async () => {
+      const guarded = await open();
+      const { vault } = guarded.pool.world as WorldOf<"vaultV2">;
+      let isDown = false;
+      const node = await startNode(guarded, (method) =>
+        isDown && method === "eth_getLogs" ? Promise.reject(new Error("Try again.")) : undefined,
+      );
+      await node.setMarket(0, 0.3);
+      const [ofCollateral, ofRoute] = await encodeLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      for (const { data } of [ofCollateral!, ofRoute!]) await vault.submit(data);
+      await node.look(VAULT_TIMELOCK);
+      await guarded.pool.owner.sendTransaction(ofRoute!);
+      await node.react();
+
+      isDown = true;
+      await node.restart();
+      await node.look(12);
+      isDown = false;
+      await node.react();
+
+      expect([await guarded.readRung(), ...node.refused]).to.deep.equal([RUNG.none]);
+    });
+
+  if (name === "comet")
+    it("W6 accepts no gap under another admin's pause, although the guardian had frozen that asset before", async () => {
+      const guarded = await open();
+      const { ethers, networkHelpers } = guarded.connection;
+      const [, second] = guarded.pool.collaterals;
+      const holder = await ethers.provider.getSigner(10);
+      await second.supply(holder, 80_000);
+      await guarded.order(RUNG.freeze, 1);
+      await sendLines(guarded, 1, await readAlertsLifting(guarded, 1));
+      await networkHelpers.time.increase(600);
+      const market = await ethers.getContractAt("CometNextDouble", guarded.pool.address, guarded.pool.owner);
+      await market.pause(true, true, true, false, false);
+
+      const queueLifting = await addTimelock(guarded, "OpenZeppelin");
+      const node = await startNode(guarded);
+      await node.setMarket(1, 0.3);
+      const execute = await queueLifting(0);
+      await execute();
+      await node.react();
+
+      expect(await succeeds(second.borrow(holder, 55_000))).to.equal(false);
+    });
+
   if (["compoundV2", "venusCore", "venusIsolated"].includes(name))
     it("W6 restores a freeze by hand that a routine call has undone", async () => {
       const guarded = await open();

@@ -2,6 +2,7 @@
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readAllLogs, topicOf } from "../../chain/logs.ts";
+import type { RawLog } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { readOptionalView, readOptionalViews, readView } from "../../chain/views.ts";
 import { RUNGS } from "../../consensus/orders/order.ts";
@@ -33,6 +34,12 @@ export interface Lifting {
 
 /** The moment whose gap is accepted, in unix seconds. Null where nobody has decided about this gap, and "unknown" where that cannot be told. */
 export type Decision = number | null | "unknown";
+
+/** In a pool with a timelock of its own, `raises` names what the decision has submitted there. */
+export interface Proof {
+  readonly decision: Decision;
+  readonly raises?: readonly Hex[] | undefined;
+}
 
 type Inquiry = Lifting & ChainHistory & { readonly survey: Survey };
 
@@ -68,18 +75,20 @@ export async function findDecision(
   survey: Survey,
   rpc: ChainHistory["rpc"],
   at: PinnedReader,
-): Promise<Decision> {
+): Promise<Proof> {
   const inquiry = { ...lifting, survey, rpc, at, past: new Past(rpc, lifting.head, at) };
 
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     // An endpoint may have forgotten the state, or refuse a simulation or a search of logs.
-    const decision = await proveDecision(inquiry).catch((): Decision => "unknown");
+    const proof = await proveDecision(inquiry).catch((): Proof => ({ decision: "unknown" }));
     at.signal.throwIfAborted();
-    if (decision !== "unknown") return decision;
+    if (proof.decision !== "unknown") return proof;
   }
 
-  if (await isStillStopped(inquiry)) return null;
-  return lifting.isRepeated ? Number(lifting.head.timestamp) - LONGEST_DECISION_SECONDS : "unknown";
+  if (await isStillStopped(inquiry)) return { decision: null };
+  return {
+    decision: lifting.isRepeated ? Number(lifting.head.timestamp) - LONGEST_DECISION_SECONDS : "unknown",
+  };
 }
 
 /** The rung also falls where nobody has opened anything: a new adapter, or a pool's new version, may count other switches. */
@@ -94,27 +103,28 @@ async function isStillStopped({
   return stop === "frozen" || stop === "paused";
 }
 
-async function proveDecision(inquiry: Inquiry): Promise<Decision> {
+async function proveDecision(inquiry: Inquiry): Promise<Proof> {
   const { asset, guardian, marketId, frozen, survey, rpc, at, past } = inquiry;
   const block = await findEnd(inquiry);
 
   // A pool with a timelock of its own shows when the reopening of this asset was submitted.
   if (survey.findRaise !== undefined) {
-    const submittedIn = await survey.findRaise(frozen.number, rpc, past.at(block), {
-      asset,
-      block,
-      before: past.at(block - 1n),
-    });
-    if (submittedIn === null) return null;
+    const reopening = { asset, block, before: past.at(block - 1n) };
+    const submittedIn = await survey.findRaise(frozen.number, rpc, past.at(block), reopening);
+    if (submittedIn === null) return { decision: null };
 
-    return dateDecision(await findSubmissions(submittedIn, inquiry), submittedIn, inquiry);
+    return {
+      decision: await dateDecision(await findSubmissions(submittedIn, inquiry), submittedIn, inquiry),
+      raises: await survey.nameRaises?.(submittedIn, rpc, past.at(block), reopening),
+    };
   }
 
   // A switch that frees several assets at once speaks only of the asset for which it was set.
   const { adapter } = await readView(guardianAbi.at(guardian).policyOf(marketId), at);
-  if ((await isSwitchShared(adapter, block, inquiry)) && (await findOwnRaise(inquiry)) === null) return null;
+  if ((await isSwitchShared(adapter, block, inquiry)) && (await findOwnRaise(inquiry)) === null)
+    return { decision: null };
 
-  return dateDecision(await findLiftingCalls(adapter, block, inquiry), block, inquiry);
+  return { decision: await dateDecision(await findLiftingCalls(adapter, block, inquiry), block, inquiry) };
 }
 
 /** A call that went through no timelock may be a week older than its block, but it is no older than the freeze that it lifts. */
@@ -201,7 +211,7 @@ async function isSwitchShared(
 
 /** The block in which the guardian set this freeze for this asset; null if it has not. */
 async function findOwnRaise(inquiry: Inquiry): Promise<bigint | null> {
-  const { guardian, marketId, frozen, lastEnd, rpc, at, past } = inquiry;
+  const { guardian, marketId, frozen, lastEnd, rpc, at } = inquiry;
   const raises = ["EmergencyRaised", "RungRaised"].map((name) => topicOf(guardianAbi, name));
   const query = { address: guardian, topics: [raises] };
   const logs = await readAllLogs(rpc, query, findSearchStart(frozen.number), frozen.number, at.signal);
@@ -216,10 +226,28 @@ async function findOwnRaise(inquiry: Inquiry): Promise<bigint | null> {
   const own = freezes.findLast(({ topics }) => topics[1] === marketId);
   if (own === undefined) return null;
 
-  // That freeze may have been lifted unseen, and a later one for another asset may have set a shared switch.
   const block = BigInt(own.blockNumber);
-  const newest = BigInt(freezes.at(-1)?.blockNumber ?? block);
-  return newest > block && (await hasEnded(inquiry, past.at(newest - 1n))) ? null : block;
+  return (await hasStoodSince(block, freezes, inquiry)) ? block : null;
+}
+
+/**
+ * Whether the asset has been frozen without a break from a block until this node saw it. Whoever ends a break sets a switch, so it
+ * shows in the block before an event of the switches or of the guardian.
+ */
+async function hasStoodSince(first: bigint, freezes: readonly RawLog[], inquiry: Inquiry): Promise<boolean> {
+  const { frozen, rpc, at, past } = inquiry;
+  const query = { address: await findSwitches(inquiry), topics: [] };
+  const changes = await readAllLogs(rpc, query, first + 2n, frozen.number, at.signal);
+
+  for (const block of new Set([...freezes, ...changes].map(({ blockNumber }) => BigInt(blockNumber) - 1n)))
+    if (block > first && (await hasEnded(inquiry, past.at(block)))) return false;
+
+  return true;
+}
+
+/** The contract that has the pool's switches. */
+async function findSwitches({ survey: { plan, protocol }, at }: Inquiry): Promise<Hex> {
+  return (protocol && (await PROTOCOLS[protocol].controls?.findEmitter?.(plan.pool, at))) ?? plan.pool;
 }
 
 /**
@@ -231,10 +259,7 @@ async function findLiftingCalls(
   block: bigint,
   inquiry: Inquiry,
 ): Promise<(SentCall | QueuedCall)[]> {
-  const { plan, protocol } = inquiry.survey;
-  const switches =
-    (protocol && (await PROTOCOLS[protocol].controls?.findEmitter?.(plan.pool, inquiry.at))) ?? plan.pool;
-
+  const switches = await findSwitches(inquiry);
   const sent = await Promise.all([listQueuedCalls(block, inquiry), listSentCalls(block, inquiry)]);
 
   // What each author says is tried by itself, so that nothing of a stranger's can join the owner's calls.

@@ -2,7 +2,7 @@
 import type { Block } from "../../chain/chain-reader.ts";
 import { areAlike, isBeyond, NOTHING, standing, stoodSince, updateStood } from "./accepted.ts";
 import type { Accepted, Stood } from "./accepted.ts";
-import type { Decision } from "./decision.ts";
+import type { Proof } from "./decision.ts";
 import type { Frozen } from "./freezer.ts";
 import { GAP_RULES } from "./rules.ts";
 import { agree } from "./sources.ts";
@@ -45,7 +45,7 @@ export interface End extends Pick<Block, "number" | "timestamp"> {
   readonly jump?: Jump | undefined;
   readonly gap?: Accepted;
   /** Set while the lifting waits in the pool's own timelock, and can be revoked. */
-  readonly waiting?: Pick<Freeze, "jump">;
+  readonly waiting?: Pick<Freeze, "jump"> & Pick<Proof, "raises">;
 }
 
 /** A freeze that comes this soon after such a lifting brings the lifted one back. */
@@ -117,7 +117,7 @@ export function addLook(freeze: Freeze, watched: WatchedAsset, head: Block, isBa
 export function endFreeze(
   freeze: Freeze,
   before: Accepted,
-  decision: Decision,
+  { decision, raises }: Proof,
   watched: WatchedAsset,
   { number, timestamp }: Block,
 ): Note {
@@ -144,7 +144,8 @@ export function endFreeze(
       number,
       timestamp,
       marketId: freeze.marketId,
-      ...(typeof decision === "number" && watcher.survey.readRaise && { waiting: { jump: freeze.jump } }),
+      ...(typeof decision === "number" &&
+        watcher.survey.readRaise && { waiting: { jump: freeze.jump, raises } }),
       ...(owed && { owed, gap, jump: isJumpOpen ? freeze.jump : undefined }),
     },
   };

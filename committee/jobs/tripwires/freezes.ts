@@ -182,9 +182,10 @@ export class Freezes {
   async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
     const { watcher, asset, guardian, head, at } = look;
 
-    if (note.frozen === null && note.end?.waiting !== undefined) {
-      const raise = await watcher.survey.readRaise?.(asset, this.#rpc, at);
-      if (raise !== "waiting") this.#put(watcher, asset, settleLifting(note, raise !== "none", look, head));
+    if (note.frozen === null && note.end?.waiting !== undefined && head.number >= note.end.number) {
+      const raise = await watcher.survey.readRaise?.(asset, note.end.waiting.raises, this.#rpc, at);
+      if (raise !== "waiting" && raise !== "unknown")
+        this.#put(watcher, asset, settleLifting(note, raise !== "none", look, head));
     }
 
     // The order may have been confirmed at a newer block than this look's.
@@ -223,12 +224,12 @@ export class Freezes {
     const { marketId, block: frozen, watchedSince = 0 } = freeze;
     const earlier = { lastEnd: note.end?.number ?? 0n, isRepeated: isOwed(note.end, frozen) };
     const lifting = { asset, guardian, marketId, frozen, head, watchedSince, ...earlier };
-    const decision = await findDecision(lifting, watcher.survey, this.#rpc, at);
+    const proof = await findDecision(lifting, watcher.survey, this.#rpc, at);
 
-    this.#put(watcher, asset, endFreeze(freeze, note.accepted, decision, { watcher, asset }, head));
+    this.#put(watcher, asset, endFreeze(freeze, note.accepted, proof, { watcher, asset }, head));
 
-    if (typeof decision === "number") return LIFTED;
-    return decision === null ? UNDECIDED : UNDATED;
+    if (typeof proof.decision === "number") return LIFTED;
+    return proof.decision === null ? UNDECIDED : UNDATED;
   }
 
   #setUndone(key: Hex, isUndone: boolean): void {

@@ -62,7 +62,7 @@ export interface Watched extends Pick<Listing, "shares" | "cash"> {
 /** All that a look at one pool needs. */
 export interface Survey extends Pick<
   Listings,
-  "liftOf" | "findRaise" | "readRaise" | "listSubmitters" | "isOwnSwitchSet" | "problems"
+  "liftOf" | "findRaise" | "nameRaises" | "readRaise" | "listSubmitters" | "isOwnSwitchSet" | "problems"
 > {
   readonly plan: Plan;
   readonly protocol?: ProtocolName;
@@ -102,7 +102,16 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
   const requests = [...(await setFailingApart([...new Set([...calls, ...sound])], at)), ...failing];
-  const { protocol, liftOf, findRaise, readRaise, listSubmitters, isOwnSwitchSet, problems = [] } = listings;
+  const {
+    protocol,
+    liftOf,
+    findRaise,
+    nameRaises,
+    readRaise,
+    listSubmitters,
+    isOwnSwitchSet,
+    problems = [],
+  } = listings;
   return {
     plan,
     protocol,
@@ -113,6 +122,7 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
     requests,
     liftOf,
     findRaise,
+    nameRaises,
     readRaise,
     listSubmitters,
     isOwnSwitchSet,

@@ -6,14 +6,14 @@ import type { Rpc } from "../../chain/rpc.ts";
 import { readView, readViews } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Listings } from "../protocol.ts";
+import type { Listings, Reopening } from "../protocol.ts";
 import { vaultAbi } from "./abi.ts";
 import { capIdOf } from "./caps.ts";
 import { findExecutedRaise, readExecutableAt, readRaises } from "./raises.ts";
 import { readVault } from "./vault.ts";
 import type { Vault } from "./vault.ts";
 
-type Liftings = Pick<Listings, "liftOf" | "findRaise" | "readRaise" | "listSubmitters">;
+type Liftings = Pick<Listings, "liftOf" | "findRaise" | "nameRaises" | "readRaise" | "listSubmitters">;
 
 const pendingAbi = new Abi(["function pendingCap(bytes32 id) view returns (uint192 cap, uint64 validAt)"]);
 
@@ -50,12 +50,31 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
     return null;
   },
 
-  async readRaise(asset, rpc, at) {
-    if ((await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at)) > 0n) return "in force";
+  async nameRaises(block, rpc, at, { asset }) {
+    const { submittedIn } = await readRaises(vault, rpc, at.signal);
 
-    return (await listWaitingRaises(vault, asset, rpc, at)).length > 0 ? "waiting" : "none";
+    return [...submittedIn].flatMap(([call, own]) => (own === block && isRaiseOf(asset, call) ? call : []));
+  },
+
+  async readRaise(asset, raises, rpc, at) {
+    const cap = await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at);
+    const { data } = vaultAbi.at(vault).increaseAbsoluteCap(encodeCollateral(asset), cap);
+
+    if (raises === undefined) {
+      if (cap > 0n) return "in force";
+      if ((await listWaitingRaises(vault, asset, rpc, at)).length > 0) return "waiting";
+      return (await readRaises(vault, rpc, at.signal)).problem === null ? "none" : "unknown";
+    }
+
+    if (cap > 0n && raises.includes(data)) return "in force";
+
+    const times = await readExecutableAt(vault, raises, at);
+    if (times.includes(null)) return "unknown";
+    return times.some(Boolean) ? "waiting" : "none";
   },
 });
+
+const isRaiseOf = (asset: Hex, call: Hex): boolean => call.endsWith(encodeCollateral(asset).slice(2));
 
 const encodeCollateral = (asset: Hex): string =>
   AbiCoder.defaultAbiCoder().encode(["string", "address"], ["collateralToken", asset]);
@@ -68,7 +87,7 @@ async function listWaitingRaises(
   at: PinnedReader,
 ): Promise<readonly bigint[]> {
   const { submittedIn } = await readRaises(vault, rpc, at.signal);
-  const own = [...submittedIn].filter(([call]) => call.endsWith(encodeCollateral(asset).slice(2)));
+  const own = [...submittedIn].filter(([call]) => isRaiseOf(asset, call));
   const times = await readExecutableAt(
     vault,
     own.map(([call]) => call),
@@ -93,6 +112,18 @@ async function listMarketIds(vault: Hex, asset: Hex, at: PinnedReader): Promise<
   return markets.filter(({ collateral }) => collateral === asset).map(({ id }) => id);
 }
 
+/** The asset's markets whose raise was submitted in the block that has ended its freeze. */
+async function listNewlyRaised(
+  vault: Hex,
+  at: PinnedReader,
+  { asset, before }: Reopening,
+): Promise<readonly Hex[]> {
+  const ids = await listMarketIds(vault, asset, at);
+  const earlier = await listRaised(vault, ids, before);
+
+  return (await listRaised(vault, ids, at)).filter((id) => !earlier.includes(id));
+}
+
 const describeMetaMorpho = (vault: Hex): Liftings => ({
   liftOf: (asset) => [
     `submitCap(MARKET, CAP) on the vault ${vault} for each market of ${asset} that the freeze has closed`,
@@ -101,15 +132,14 @@ const describeMetaMorpho = (vault: Hex): Liftings => ({
   ],
 
   // The submission itself ends the freeze, so that a new freeze can revoke it. Nothing else is a decision about the asset.
-  async findRaise(_after, _rpc, at, { asset, block, before }) {
-    const ids = await listMarketIds(vault, asset, at);
-    const earlier = await listRaised(vault, ids, before);
-
-    return (await listRaised(vault, ids, at)).some((id) => !earlier.includes(id)) ? block : null;
+  async findRaise(_after, _rpc, at, reopening) {
+    return (await listNewlyRaised(vault, at, reopening)).length > 0 ? reopening.block : null;
   },
 
-  async readRaise(asset, _rpc, at) {
-    const raised = await listRaised(vault, await listMarketIds(vault, asset, at), at);
+  nameRaises: (_block, _rpc, at, reopening) => listNewlyRaised(vault, at, reopening),
+
+  async readRaise(asset, raises, _rpc, at) {
+    const raised = await listRaised(vault, raises ?? (await listMarketIds(vault, asset, at)), at);
     if (raised.length === 0) return "none";
 
     const markets = await readViews(
