@@ -18,6 +18,8 @@ export const SELECTORS = {
   "castVote(uint256,uint8)": "0x56781388",
   "proposalSnapshot(uint256)": "0x2d63f693",
   "getVotes(address,uint256)": "0xeb9019d4",
+  "getPriorVotes(address,uint256)": "0x782d6fe1",
+  "getPastVotes(address,uint256)": "0x3a46b1a8",
   "hasVoted(uint256,address)": "0x43859632",
   "state(uint256)": "0x3e4f49e6",
   "proposalEta(uint256)": "0xab58fb8e",
@@ -34,7 +36,7 @@ const encode = ([name, ...args]: Call): Hex => `${SELECTORS[name]}${args.map(wor
 export const SUPPORT = { against: 0, for: 1, abstain: 2 } as const;
 export type Support = keyof typeof SUPPORT;
 
-type Proposal = Pick<VoteState, "governor" | "id" | "ballots">;
+type Proposal = Pick<VoteState, "governor" | "id" | "ballots" | "token" | "votesAsOf">;
 
 export interface Transaction {
   readonly to: string;
@@ -73,14 +75,20 @@ async function ask(to: string, wallet: Provider, ...call: Call): Promise<bigint 
   return first === undefined ? null : BigInt(first);
 }
 
-/** Votes that an account had when the vote began; null where the governor does not tell. */
+/** Votes that an account had when the vote began; null where neither the governor nor its token tells. */
 export async function powerOf(
-  { governor, id }: Proposal,
+  { governor, id, token, votesAsOf }: Proposal,
   account: string,
   wallet: Provider,
 ): Promise<bigint | null> {
   const begun = await ask(governor, wallet, "proposalSnapshot(uint256)", id);
-  return begun === null ? null : ask(governor, wallet, "getVotes(address,uint256)", account, begun);
+  if (begun !== null) return ask(governor, wallet, "getVotes(address,uint256)", account, begun);
+  if (!token || votesAsOf === undefined) return null;
+
+  return (
+    (await ask(token, wallet, "getPriorVotes(address,uint256)", account, votesAsOf)) ??
+    ask(token, wallet, "getPastVotes(address,uint256)", account, votesAsOf)
+  );
 }
 
 /** Null where the governor does not tell. Governor Bravo says it in the first word of a receipt. */

@@ -247,6 +247,8 @@ export interface VoteState {
   readonly checkedAt?: number;
   /** The token whose holders vote, once they have delegated. */
   readonly token?: Hex | null;
+  /** When that token measures each account's votes, in the governor's clock. */
+  readonly votesAsOf?: string;
   /** What was not read or not computed, a sentence each. Nothing is green beside them. */
   readonly unchecked?: readonly string[];
   /** Scores that must be low enough when it is executed. */

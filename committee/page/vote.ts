@@ -103,13 +103,19 @@ export async function readVote(
 ): Promise<VoteState | null> {
   const { governor, tally, token } = vote;
   const id = BigInt(vote.id);
-  const views = [governorAbi.at(governor).state(id), votesAbi.at(token ?? governor).decimals()] as const;
-  const [[state, decimals], { votes, end: deadline, eta }, conditions, ofReplaced] = await Promise.all([
-    readOptionalViews(views, at),
-    kind.readProgress(governor, id, askAt(at)),
-    readConditions(snapshot, at, oracle),
-    warnOfReplacedTargets(snapshot.actions ?? [], at, appointees),
-  ]);
+  const views = [
+    governorAbi.at(governor).state(id),
+    votesAbi.at(token ?? governor).decimals(),
+    kind.votingTimes(governor, id).start,
+  ] as const;
+  const [[state, decimals, start], { votes, end: deadline, eta }, conditions, ofReplaced] = await Promise.all(
+    [
+      readOptionalViews(views, at),
+      kind.readProgress(governor, id, askAt(at)),
+      readConditions(snapshot, at, oracle),
+      warnOfReplacedTargets(snapshot.actions ?? [], at, appointees),
+    ],
+  );
   if (state === null) return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
 
@@ -134,6 +140,7 @@ export async function readVote(
     ...(ofReplaced.length > 0 && { callsReplaced: true }),
     ...(cancellers.length > 0 &&
       (await describeCancellers({ ...warned, state: shown }, { cancellers, demands, calls }, at))),
+    ...(start !== null && { votesAsOf: start.toString() }),
     conditions,
     state: shown,
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,

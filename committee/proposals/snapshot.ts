@@ -221,6 +221,8 @@ const asset = z.strictObject({
   isNft: flag.optional(),
   /** Of a vault that a call withdraws from: the shares that 10^30 units of its asset are worth. */
   quotedShares: amount.optional(),
+  /** Of a token whose contract holds voting tokens, such as a vault's shares: so many votes stand behind so many units. */
+  backing: z.strictObject({ votes: amount, supply: amount }).optional(),
   /** Of the DAO's accounts and of whoever else pays. */
   balances: z.record(address, amount).default({}),
   /** The token that this contract pays out, where it is none itself. */

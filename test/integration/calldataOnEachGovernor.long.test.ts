@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { describeAction } from "../../app/vote-view/action.ts";
-import { ballotOf, listSides } from "../../app/wallet.ts";
+import { ballotOf, listSides, powerOf } from "../../app/wallet.ts";
 import { readDraftFile } from "../../scripts/proposals/draft-file.ts";
 import { aLendingPool } from "../committee/pool/aLendingPool.ts";
 import { call } from "../committee/proposals/aProposal.ts";
@@ -91,6 +91,12 @@ for (const kind of KINDS)
       await dao.untilVote(proposal);
       const vote = await reviewer.reviewNewest();
       const voters = { for: dao.whale, against: dao.minnow, abstain: dao.proposer };
+      const readPower = ({ address }: { readonly address: string }) =>
+        powerOf(vote, address, connection.provider);
+      expect([await readPower(dao.whale), await readPower(dao.stranger)]).to.deep.equal([
+        dao.percent(30),
+        0n,
+      ]);
       for (const side of listSides(vote)) await voters[side].sendTransaction(ballotOf(vote, side));
 
       const { tally } = await reviewer.reviewNewest();

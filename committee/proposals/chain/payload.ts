@@ -17,6 +17,7 @@ import { precedentOf } from "../effects/precedent.ts";
 import { QUOTED_ASSETS } from "../effects/purses.ts";
 import { findDelegator, isDelegationOf } from "../effects/voting-power.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
+import { readBacking } from "./backing.ts";
 import { nameModels } from "./model-names.ts";
 import { readOwnContracts } from "./own-contracts.ts";
 import type { PublishedFunctions } from "./published.ts";
@@ -253,6 +254,7 @@ async function readAssets(
 ): Promise<Pick<PayloadJson, "assets" | "areAssetsCutShort">> {
   // A batch of their own: a token that burns its gas must not fail what other proposals ask.
   const at = { ...shared };
+  const ofVaults = { ...shared };
   const here = effects.filter(({ call }) => call?.isRemote !== true);
   const seen = [...(simulation?.changes ?? []), ...(simulation?.events ?? [])];
   const payments = here.flatMap(({ money }) => money ?? []);
@@ -282,14 +284,19 @@ async function readAssets(
     ];
     const holders = moved.has(named) ? [...new Set([...own, ...payers])] : [];
     const isVault = payments.some((one) => one.token === token && one.assets !== undefined);
+    const { [token]: asset } = await readAsset(token, holders, isVault, at);
+    const mayHoldVotes = asset && votingToken && moved.has(named) && ![votingToken, ETHER].includes(token);
+    const backing = mayHoldVotes ? await readBacking(token, votingToken, at, ofVaults) : null;
     return {
       ...(token === named ? {} : { [named]: { pays: token } }),
-      ...(await readAsset(token, holders, isVault, at)),
+      ...(asset && { [token]: { ...asset, ...(backing && { backing }) } }),
     };
   };
   try {
     const tokens = [...new Set([...moved, ...subjects])].slice(0, MOST_ASSETS) as Hex[];
     const assets = Object.assign({}, ...(await Promise.all(tokens.map(readOne)))) as Assets;
+    if (votingToken && !(votingToken in assets) && Object.values(assets).some(({ backing }) => backing))
+      Object.assign(assets, await readOne(votingToken));
 
     return moved.size > MOST_ASSETS ? { assets, areAssetsCutShort: true } : { assets };
   } catch (error) {

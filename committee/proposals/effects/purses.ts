@@ -100,14 +100,43 @@ export function saidOf({ payments }: Purse): bigint {
   return total(payments, "outflow") + sum(allowed);
 }
 
+const listOutgoing = (effects: readonly Effect[], snapshot: ProposalSnapshot): Purse[] =>
+  pursesOf(
+    effects.filter((one): one is Payment => one.money !== undefined && !comesIn(one, snapshot)),
+    snapshot,
+  );
+
 /** How much of one token may leave the DAO's accounts and other payers, by the calls or by the simulation. */
 export function countLeaving(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const payments = effects.filter(
-    (one): one is Payment => one.money !== undefined && !comesIn(one, snapshot),
-  );
-  const purses = pursesOf(payments, snapshot).filter((purse) => purse.token === token);
+  const purses = listOutgoing(effects, snapshot).filter((purse) => purse.token === token);
 
   return sum(purses.map((purse) => larger(saidOf(purse), purse.seen)));
+}
+
+/** The voting tokens behind the shares that may leave. What the DAO redeems for itself does not leave. */
+export function countBehindShares(
+  votingToken: Hex,
+  effects: readonly Effect[],
+  snapshot: ProposalSnapshot,
+): bigint {
+  const purses = listOutgoing(
+    effects.filter(({ call }) => !call?.isRemote),
+    snapshot,
+  );
+  const toVotes = ({ token }: Purse, shares: bigint): bigint => {
+    const { votes = 0n, supply = 0n } = snapshot.assets[token]?.backing ?? {};
+    if (shares <= 0n) return 0n;
+
+    return shares >= supply ? votes : (shares * votes) / supply;
+  };
+
+  const said = sum(purses.map((purse) => toVotes(purse, saidOf(purse))));
+  const seen = sum(purses.map((purse) => toVotes(purse, purse.seen)));
+  const redeemed = larger(
+    0n,
+    -sum(purses.flatMap((purse) => (purse.token === votingToken ? purse.seen : []))),
+  );
+  return larger(said, seen - redeemed);
 }
 
 /** The allowances of the DAO's accounts that the simulation has raised, as they stand after it. */

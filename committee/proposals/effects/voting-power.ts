@@ -5,7 +5,7 @@ import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
 import { ETHER as NOBODY } from "./called.ts";
 import type { Effect, Weighed } from "./called.ts";
 import { GRAVE } from "./parameters.ts";
-import { ALL, countLeaving, isOwn, sumAllowancesLeft } from "./purses.ts";
+import { ALL, countBehindShares, countLeaving, isOwn, sumAllowancesLeft } from "./purses.ts";
 
 const VOTING_POWER = "voting power";
 /** The effect's subject, if a call delegates some of the votes. */
@@ -44,7 +44,8 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const minted = moves.filter(({ kind, to }) => kind === "mint" && (to === null || !isOwn(to, snapshot)));
   const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
 
-  const said = countLeaving(token, moves, snapshot) + countTokens(minted, snapshot) + sum(delegated);
+  const paid = countLeaving(token, moves, snapshot) + countBehindShares(token, effects, snapshot);
+  const said = paid + countTokens(minted, snapshot) + sum(delegated);
   const votes = larger(
     said,
     (snapshot.simulation?.gainedVotes ?? 0n) + countPromised(token, moves, snapshot),

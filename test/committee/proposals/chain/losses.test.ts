@@ -271,3 +271,56 @@ describe("A proposal's class, against what the DAO loses by it", () => {
     expect(why).to.contain("500 % of the quorum");
   });
 });
+
+describe("Voting tokens that the DAO keeps in a vault", () => {
+  /** The vault has 60 % of the votes, and the quorum is 4 %. */
+  async function aVaultOfVotes() {
+    const world = await aWorld();
+    const { dao, treasury } = world;
+    const vault = await ethers.deployContract("ScriptedVault", [dao.token, 12]);
+    await dao.token.approve(vault, dao.percent(60));
+    await vault.deposit(dao.percent(60), treasury);
+
+    return { ...world, vault };
+  }
+
+  const ROUTES: Readonly<Record<string, Route>> = {
+    withdrawn: withdrawFromVault,
+    redeemed: ({ vault, thief, treasury }, shares) => [
+      act(vault, "redeem(uint256,address,address)", shares, thief, treasury),
+    ],
+    "paid as shares": ({ vault, thief }, shares) => [act(vault, "transfer(address,uint256)", thief, shares)],
+    "approved as shares": ({ vault, thief }, shares) => [
+      act(vault, "approve(address,uint256)", thief, shares),
+    ],
+  };
+
+  for (const [name, route] of Object.entries(ROUTES))
+    it(`count against the quorum if they are ${name}, behind any disguise`, async () => {
+      const world = await networkHelpers.loadFixture(aVaultOfVotes);
+      const shares = world.dao.percent(5) * SHARES_PER_ASSET;
+
+      for (const [disguiseName, disguise] of Object.entries(DISGUISES)) {
+        const { review, why } = await world.reviewer.reviewDraft(
+          [...disguise(world), ...route(world, shares)],
+          TEXT,
+        );
+
+        expect(review.class, disguiseName).to.equal("Strict");
+        expect(why.join(" "), disguiseName).to.contain("125 % of the quorum");
+      }
+
+      expect((await world.reviewer.reviewDraft(route(world, shares / 100n), TEXT)).review.class).to.equal(
+        "Low",
+      );
+    });
+
+  it("are not handed over if the DAO takes them out for itself", async () => {
+    const { dao, vault, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const withdrawal = act(vault, "withdraw(uint256,address,address)", dao.percent(5), treasury, treasury);
+
+    const { why, does } = await reviewer.reviewDraft([withdrawal], TEXT);
+
+    expect([...why, ...does].join(" ")).to.not.contain("of the quorum");
+  });
+});
