@@ -57,7 +57,7 @@ export async function configure(input: MemberSetup): Promise<string> {
     feeds?.[`W${asset}`] ??
     PANEL_FEEDS[chainId]?.[asset === "BTC" ? 0 : 1] ??
     refuse(
-      `${input.deployment} has no market W${asset}, whose feed every model reads: add that feed as "W${asset}" to "feeds" in that file.`,
+      `${input.deployment} has no market W${asset}, whose feed every model reads: name that feed in the parameters as modelFeeds.${asset} and run deploy again, or with deployOnMarket as market.feeds.W${asset}.`,
     );
   const members = readMembers(input);
   const { own } = members;

@@ -78,6 +78,8 @@ export const schema = z.strictObject({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   ...markets,
   reserves: z.record(z.string(), reserveSchema),
+  /** The feeds that every model reads, where no reserve WBTC or WETH has them. */
+  modelFeeds: z.strictObject({ BTC: address.optional(), ETH: address.optional() }).optional(),
   committee: z.strictObject({
     ...committee.shape,
     members: z.array(memberSchema),

@@ -3,7 +3,7 @@ import { readAllLogs } from "../../committee/chain/logs.ts";
 import type { LogQuery, RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
 import type { Cache } from "./cache.ts";
-import type { AskSource } from "./endpoint.ts";
+import type { AskSource } from "./source-endpoint.ts";
 
 const PAGE_BLOCKS = 10_000;
 /** A wider query goes to the source as it is. If that refuses it, the reader asks for less, as it would anywhere. */

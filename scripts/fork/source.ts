@@ -10,8 +10,8 @@ import { count } from "../report/words.ts";
 import { DevError } from "../local-chain/errors.ts";
 import { openCache } from "./cache.ts";
 import type { Cache } from "./cache.ts";
-import { openSourceEndpoint } from "./endpoint.ts";
-import type { AskSource } from "./endpoint.ts";
+import { openSourceEndpoint } from "./source-endpoint.ts";
+import type { AskSource } from "./source-endpoint.ts";
 import { WIDEST_PAGED_BLOCKS, openLogs } from "./logs.ts";
 
 /** The place of the block among the parameters of each method that reads state. */

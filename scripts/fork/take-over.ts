@@ -80,8 +80,11 @@ function findPanel(
   const legs = pool?.known.flatMap(({ oracle }) => oracle.legs) ?? [];
   const candidates = candidatesOf(legs, source.chainId, named).filter(({ quote }) => quote === "USD");
 
-  const findFeed = (series: string): Hex => {
-    const feed = input.protocol.feeds[`W${series}`] ?? candidates.find((one) => one.series === series)?.feed;
+  const findFeed = (series: "BTC" | "ETH"): Hex => {
+    const feed =
+      input.protocol.feeds[`W${series}`] ??
+      input.parameters.modelFeeds?.[series] ??
+      candidates.find((one) => one.series === series)?.feed;
     if (feed !== undefined) return lowerHex(feed);
 
     throw new DevError(

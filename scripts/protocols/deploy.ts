@@ -2,7 +2,7 @@ import type { BaseContract } from "ethers";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import type { Adapters, LendingMarket } from "../deploy/targets/pool/core.ts";
 import type { CollateralMarket } from "../deploy/targets/pool/markets.ts";
-import type { KnownContract, RenewedContract, Step } from "../deploy/engine/plan.ts";
+import type { Call, KnownContract, Plan, RenewedContract, Step } from "../deploy/engine/plan.ts";
 
 /** A contract's events of a signature, since the deployment. */
 export type EventsOf = (address: string, event: string) => Promise<readonly RawLog[]>;
@@ -12,7 +12,7 @@ export type Deployed<A extends Adapters> = Omit<A, "grants"> & {
   readonly caps: { readonly adapter: BaseContract } | null;
 };
 
-/** All that `deploy` and `check` know of a lending protocol. A new protocol is one of these, and a row in protocols.ts. */
+/** All that `deploy` and `check` know of a lending protocol. A new protocol is one of these, and a row in table.ts. */
 export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A> {
   /** As a sentence names it: "Aave", "the vault". */
   readonly name: string;
@@ -38,6 +38,12 @@ export interface Protocol<A extends Adapters = Adapters> extends LendingMarket<A
   listUnprotected?(deployed: Deployed<A>): Promise<readonly string[]>;
   /** The admin's calls that take every role from a replaced adapter. A role that has one holder needs none. */
   readonly listRevocations?: (adapter: string) => readonly Step[];
+  /** What a new adapter must be told before the guardian takes over. `replaced` has the old contracts by their names in the plan. */
+  readonly listTakeoverCalls?: (
+    plan: Plan,
+    adapter: string,
+    replaced: Readonly<Record<string, string>>,
+  ) => readonly { readonly title: string; readonly call: Call; readonly gas: number }[];
   /** Whether an account may change ratios and caps, where `propose` knows the protocol. */
   readonly canChangeTerms?: (account: string) => Promise<boolean>;
   /** What the reviewers should know, a sentence each. None stops a deployment. */

@@ -61,7 +61,7 @@ describe("A deployment with the contracts of an earlier release", () => {
         .to.contain(problem)
         .and.contain("Everything stands as planned");
       trial.edit((file) => (file.oracle.horizon = 36 * 3_600));
-      expect(await trial.deploy("dao").catch(String)).to.match(/^Error: .*\(129600\) gets no score/);
+      expect(await trial.deploy("dao").catch(String)).to.match(/^Error: [^]*\(129600\) gets no score/);
     }),
   );
 

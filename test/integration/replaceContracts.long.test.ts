@@ -84,6 +84,7 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
   it("U4 lets an outdated proposal fail, and gives no dismissed brake its role back", async () => {
     const first = `0x${"6".repeat(40)}`;
     const second = `0x${"7".repeat(40)}`;
+    const dismissed = `0x${"8".repeat(40)}`;
     const readProposal = () => (trial.read("deployments/trial/proposal/calls.json") as Calls).calls;
     trial.edit((file) => (file.brake = first));
     await replacing.propose("PauseGuardian");
@@ -102,8 +103,8 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
       replacing.readAddress("PauseGuardian"),
       timelock,
     );
-    await guardian.grantRole(hashOfText("DISABLER_ROLE"), DAO);
-    trial.edit((file) => (file.brake = DAO));
+    await guardian.grantRole(hashOfText("DISABLER_ROLE"), dismissed);
+    trial.edit((file) => (file.brake = dismissed));
 
     // Anybody can work out the creations from the file, and send them after the dismissal.
     const snapshot = await networkHelpers.takeSnapshot();
@@ -112,10 +113,10 @@ describe('npx breakwater deploy with "replaces" on Aave', function () {
     const creation = (await ethers.provider.getBlock(before + 1, true))!.prefetchedTransactions[0]!;
     await snapshot.restore();
 
-    await guardian.revokeRole(hashOfText("DISABLER_ROLE"), DAO);
-    expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${DAO} was dismissed`);
+    await guardian.revokeRole(hashOfText("DISABLER_ROLE"), dismissed);
+    expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${dismissed} was dismissed`);
     await replacing.dao.sendTransaction({ to: creation.to, data: creation.data });
-    expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${DAO} was dismissed`);
+    expect(await readRefusal(trial.deploy("dao"))).to.contain(`The brake ${dismissed} was dismissed`);
 
     trial.edit((file) => Object.assign(file, { brake: trial.reviewed.brake }));
     replacing.name();

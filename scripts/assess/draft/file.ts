@@ -27,6 +27,8 @@ export interface Decided {
   readonly bond: Reserve;
   readonly depthOf: (reserve: Reserve) => number | undefined;
   readonly seconds: SecondPrices;
+  /** The feeds of BTC and ETH that `config` would not find by itself. */
+  readonly modelFeeds?: Readonly<Record<string, Hex>>;
   readonly withPool: boolean;
   readonly withCaps: boolean;
 }
@@ -77,6 +79,11 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     section((one) => isIn(one) && one.price.kind === "peg" && { fallBps: PEG_FALL_BPS }),
     section((one) => isIn(one) && one.price.kind === "none" && { freeBps: DRY_BPS }),
   ];
+  const hasFeed = (coin: string): boolean =>
+    choices.some((one) => isListed(one) && one.reserve.name === `W${coin}` && one.price.kind !== "none");
+  const modelFeeds = Object.entries(decided.modelFeeds ?? {}).flatMap(([coin, feed]) =>
+    hasFeed(coin) ? [] : [[coin, getAddress(feed)] as const],
+  );
   const pool = { lossBps: POOL_LOSS_BPS, allCollateral: true };
   return {
     notes: section(({ role, why }) => `${role}. ${why}`),
@@ -99,6 +106,7 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
       : rateEveryRound(example.ledger),
     oracle: example.oracle,
     reserves: section((one) => isListed(one) && reserveOf(one, decided)),
+    ...(modelFeeds.length > 0 && { modelFeeds: Object.fromEntries(modelFeeds) }),
     steward: section((one) => stewardOf(example.steward.WETH, one, quorum, market)),
     guardian: section((one) => {
       const followed = { peg: "pegs", none: "liquidity", fall: undefined }[one.price.kind];

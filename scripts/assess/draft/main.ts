@@ -4,12 +4,15 @@ import { getAddress } from "ethers";
 import { modelFolder, modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
 import { readMember } from "../../../committee/commands/keys.ts";
+import { PANEL_FEEDS } from "../../../committee/commands/setup.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { HOUR_S } from "../../market-data/hours.ts";
 import { MARKET_ASSETS } from "../../market-data/panel.ts";
+import { candidatesOf } from "../../live-pool/history.ts";
 import { sourcesOf } from "../../live-pool/tripwires.ts";
 import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../../live-pool/errors.ts";
@@ -88,6 +91,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     depthOf: (reserve) =>
       (depths.findLast((one) => one.reserve === reserve) ?? depths.findLast((one) => !one.reserve))?.value,
     seconds: await findSecondPrices(pool, reserves, await sourcesOf(reserves, chain, options), chain),
+    modelFeeds: findModelFeeds(reserves, chainId, options),
     withCaps: options.caps,
     withPool: depths.length > 0,
   };
@@ -108,6 +112,23 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
   }
 }
 
+function findModelFeeds(
+  reserves: readonly Reserve[],
+  chainId: number,
+  { feed }: AssessOptions,
+): Record<string, Hex> {
+  const legs = reserves.flatMap(({ oracle }) => oracle.legs);
+  const candidates = candidatesOf(legs, chainId, feed).filter(({ quote }) => quote === "USD");
+
+  const found = MARKET_ASSETS.flatMap((coin, place) => {
+    const own = candidates.find(({ series }) => series === coin)?.feed;
+    return own === undefined || own === PANEL_FEEDS[chainId]?.[place]?.toLowerCase()
+      ? []
+      : [[coin, own] as const];
+  });
+  return Object.fromEntries(found);
+}
+
 function requireLentFeed(choices: readonly Choice[], { market }: Decided): void {
   const lent = choices.find(({ reserve }) => reserve.token === market.lent);
   if (lent?.price.kind === "none")
@@ -125,7 +146,9 @@ function bondOf(reserves: readonly Reserve[], named: string | undefined): Reserv
   const usual = BOND_TOKENS.flatMap((token) => reserves.find(({ name }) => name === token) ?? []);
   const [bond] = named === undefined ? usual : [reserveCalled(reserves, "bond", named)];
   if (bond !== undefined && bond.priceUsd > 0) return bond;
-  throw new AssessError("The members' bonds need a reserve that has a price: name one with --bond.");
+  throw new AssessError(
+    "The members' bonds need a reserve that has a price: name one with --bond of assess --parameters.",
+  );
 }
 
 function secondsInWords(choices: readonly Choice[], { seconds }: Decided): readonly string[] {

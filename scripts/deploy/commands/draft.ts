@@ -14,7 +14,7 @@ import { readExistingDao } from "../targets/gate/dao/check-governor.ts";
 import { readPast } from "../targets/gate/past/read.ts";
 import type { PastInput } from "../targets/gate/past/read.ts";
 import { REQUEST_LIMITS } from "../targets/gate/past/request-limit.ts";
-import { adviseOnElevated, describePast } from "../targets/gate/past/words.ts";
+import { adviseOnElevated, describePast } from "../targets/gate/past/turnout-table.ts";
 import { findDefaultRounds, findDefaultWindow } from "../targets/gate/score-window.ts";
 import type { InputOf, draftCommand } from "./options.ts";
 

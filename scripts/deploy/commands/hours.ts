@@ -1,5 +1,6 @@
 import { computeAddress, formatUnits, ZeroAddress } from "ethers";
-import { DeployError, createSender, isLocal, readKey } from "../engine/chain.ts";
+import { DeployError, createSender, readKey } from "../engine/chain.ts";
+import { isLocal } from "../engine/finality.ts";
 import type { hoursCommand, InputOf } from "./options.ts";
 import { openDeployment } from "../targets/pool/open.ts";
 import type { OpenDeployment } from "../targets/pool/open.ts";

@@ -34,8 +34,8 @@ const passwordFile = { about: "password of the keystore", value: FILE } as const
 
 export const deployCommand = defineCommand({
   call: "npx breakwater deploy",
-  about: `Deploys Breakwater on Aave v3, Compound v3 or a Morpho vault from reviewed parameters, with a governor or a canceller if they have one.
-A file without a committee deploys a deleverager alone, and one with a canceller but no market only the risk gate.
+  about: `Deploys Breakwater on Aave v3, Compound v2 or v3, Venus or a Morpho vault from reviewed parameters, with a governor or a canceller
+if they have one. A file without a committee deploys a deleverager alone, and one with a canceller but no market only the risk gate.
 Shows every transaction first, and sends them only with --send. Run it again after an interruption: it goes on where the chain
 stands. What takes rights that the deployer lacks is written as a proposal. deployments/README.md is the manual.`,
   options: {

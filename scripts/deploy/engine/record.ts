@@ -48,6 +48,7 @@ const schema = z.object({
       ),
     })
     .optional(),
+  feeds: z.record(z.string(), z.string()).optional(),
   /** Only a gate without a pool records its signers. */
   members: z.array(z.string()).optional(),
 });

@@ -2,7 +2,8 @@
 import { Wallet } from "ethers";
 import type { Signer, SigningKey } from "ethers";
 import { print } from "../../command-line/terminal.ts";
-import { DeployError, createSender, isLocal, readFinalBlock, waitForFinality } from "./chain.ts";
+import { DeployError, createSender } from "./chain.ts";
+import { isLocal, readFinalBlock, waitForFinality } from "./finality.ts";
 import { ensureCreate2Factory } from "./create2-factory.ts";
 import { carryOut, isSameCall, openSteps } from "./plan.ts";
 import type { Plan, Sender, Step } from "./plan.ts";

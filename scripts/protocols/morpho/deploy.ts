@@ -27,6 +27,8 @@ import type { Plan } from "../../deploy/engine/plan.ts";
 import type { EventsOf, Protocol } from "../deploy.ts";
 
 const [V1_ADAPTER, V2_ADAPTER] = ["MetaMorphoVaultAdapter", "MorphoVaultV2Adapter"] as const;
+/** Of a takeover, for each asset. */
+const COPY_GAS = 120_000;
 const WHY =
   "steward and guardian lower the vault's caps within their policies, and a freeze takes idle money back";
 const WAD_PER_BPS = 10n ** 14n;
@@ -195,6 +197,14 @@ export async function onVaultV2(reader: Plan, address: string, reviewed: Reviewe
         () => ask(calls.isSentinel(adapter)),
       ),
     ],
+    listTakeoverCalls(plan, adapter, replaced) {
+      if (!(V2_ADAPTER in replaced)) return [];
+
+      const assets = Object.values(common.tokens);
+      const call = callOf(plan.at("SuccessorVaultV2Adapter", adapter), "copyLowerings", [assets]);
+      const title = "Tell the new adapter which caps the old one has lowered";
+      return [{ title, call, gas: COPY_GAS * assets.length }];
+    },
     advice: () =>
       Promise.resolve([
         ...state.inner.map(

@@ -104,9 +104,11 @@ async function findWorking(system: System, deployment: OpenDeployment): Promise<
   return working;
 }
 
-/** Null for a call that is not understood. One's own lender may be a fork of any protocol, so each is asked. */
-async function listRevocations({ fork }: System, grant: Grant): Promise<readonly Transaction[] | null> {
-  for (const { undoGrant } of Object.values(LENDING_PROTOCOLS)) {
+/** Null for a call that is not understood. One's own lender may be a fork of any protocol, so the others are asked after its own. */
+async function listRevocations({ fork, pool }: System, grant: Grant): Promise<readonly Transaction[] | null> {
+  const own = pool && LENDING_PROTOCOLS[pool.found.protocol];
+
+  for (const { undoGrant } of [...(own ? [own] : []), ...Object.values(LENDING_PROTOCOLS)]) {
     const calls = await undoGrant(grant, fork);
     if (calls !== null) return calls;
   }

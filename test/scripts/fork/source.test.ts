@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
-import { openSourceEndpoint } from "../../../scripts/fork/endpoint.ts";
+import { openSourceEndpoint } from "../../../scripts/fork/source-endpoint.ts";
 import { Source } from "../../../scripts/fork/source.ts";
 import { toRpcSource } from "../../../scripts/fork/views.ts";
 import { blockAt } from "../../fixtures/endpoints/aProvider.ts";

@@ -59,7 +59,11 @@ export function describeSeating(
   const sitting = before.members.map(({ modelHash }) => show(modelHash));
   const hasNewModel = after.members.some(({ modelHash }) => !sitting.includes(show(modelHash)));
   const arriving = models.filter(({ modelHash }) => !sitting.includes(show(modelHash)));
-  const more = changes.every((line) => line.includes("`modelHash` changes")) ? "" : AND_MORE;
+  const withoutModels = (seating: Seating): Seating => ({
+    ...seating,
+    members: seating.members.map((member) => ({ ...member, modelHash: "" })),
+  });
+  const more = listChanges(withoutModels(before), withoutModels(after)).length === 0 ? "" : AND_MORE;
   const title = hasNewModel
     ? `Give ${nameModels(arriving)} a seat in the committee${more}`
     : "Change the committee";

@@ -1,7 +1,7 @@
 import { AbiCoder } from "ethers";
 import type { Result } from "ethers";
 import { readArtifact } from "../../engine/artifacts.ts";
-import { isLocal } from "../../engine/chain.ts";
+import { isLocal } from "../../engine/finality.ts";
 import type { Chain } from "../../engine/chain.ts";
 import type { KnownContract } from "../../engine/plan.ts";
 import { ParametersError } from "../../parameters.ts";

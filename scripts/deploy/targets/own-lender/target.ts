@@ -2,7 +2,7 @@ import type { Signer } from "ethers";
 import { messageOf } from "../../../../committee/lib/errors.ts";
 import { say } from "../../../command-line/terminal.ts";
 import { DeployError } from "../../engine/chain.ts";
-import type { FinalitySource } from "../../engine/chain.ts";
+import type { FinalitySource } from "../../engine/finality.ts";
 import { CREATE2_FACTORY } from "../../engine/create2-factory.ts";
 import { orNull } from "../../checks/listings.ts";
 import { advance, describeIneffective } from "../../engine/run.ts";

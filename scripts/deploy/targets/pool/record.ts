@@ -3,7 +3,7 @@ import type { OwnBreakwater } from "./plan.ts";
 import type { LendingMarket } from "./core.ts";
 import { findOwnMulticall } from "../../test-chain/setup.ts";
 import type { OpenDeployment } from "./open.ts";
-import { findFromBlock, toCancellerKeys, writeRecord } from "../../engine/record.ts";
+import { findFromBlock, readRecord, toCancellerKeys, writeRecord } from "../../engine/record.ts";
 
 /** What a record is written from. */
 interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" | "fromBlock" | "isLive"> {
@@ -14,6 +14,7 @@ interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" |
     readonly parameters: {
       readonly reserves: Readonly<Record<string, RecordedReserve>>;
       readonly history?: readonly string[] | undefined;
+      readonly modelFeeds?: Readonly<Partial<Record<"BTC" | "ETH", string | undefined>>> | undefined;
     };
   };
 }
@@ -56,6 +57,21 @@ function proposalsOf(
   return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens, ...ofCanceller }] } };
 }
 
+/** Earlier releases advised to add these feeds to the record by hand, so those that it has stay. */
+function listModelFeeds(
+  { parameters, protocol }: Recorded["input"],
+  recorded: Readonly<Record<string, string>> = {},
+): Readonly<Record<string, string>> {
+  const feeds = (["BTC", "ETH"] as const).flatMap((coin) => {
+    const symbol = `W${coin}`;
+    const feed = parameters.modelFeeds?.[coin] ?? recorded[symbol];
+
+    return feed === undefined || symbol in protocol.feeds ? [] : [[symbol, feed] as const];
+  });
+
+  return Object.fromEntries(feeds);
+}
+
 export const record = async ({
   plan,
   breakwater,
@@ -80,7 +96,7 @@ export const record = async ({
       deployer,
       fromBlock: since,
       ...(multicall !== undefined && { multicall }),
-      feeds: input.protocol.feeds,
+      feeds: { ...listModelFeeds(input, readRecord(folder, chain.chainId)?.feeds), ...input.protocol.feeds },
       historyMarkets: breakwater.markets
         .filter(({ symbol }) => input.parameters.history?.includes(symbol))
         .map(({ marketId }) => marketId),

@@ -148,27 +148,16 @@ export async function listPreparations(
   return steps;
 }
 
-function listVaultCopy(
+function listAdapterTakeover(
   { plan, breakwater }: Replacing,
   { installer, replaced }: Replacement,
 ): readonly Step[] {
-  if (!("MorphoVaultV2Adapter" in replaced)) return [];
-
-  const adapter = plan.at("SuccessorVaultV2Adapter", addressOf(breakwater.pauseAdapter));
-  const assets = Object.values(breakwater.protocol.tokens);
-  const call = callOf(adapter, "copyLowerings", [assets]);
   const isDone = (): Promise<boolean> =>
     hasTakenOver(plan, "PauseGuardian", replaced["PauseGuardian"] ?? ZeroAddress);
+  const calls =
+    breakwater.protocol.listTakeoverCalls?.(plan, addressOf(breakwater.pauseAdapter), replaced) ?? [];
 
-  return [
-    stepOf(
-      "Tell the new adapter which caps the old one has lowered",
-      installer,
-      call,
-      2 * CALL_GAS * assets.length,
-      isDone,
-    ),
-  ];
+  return calls.map(({ title, call, gas }) => stepOf(title, installer, call, gas, isDone));
 }
 
 /** The old adapters lose their roles last, so that an admin who sends these one by one leaves the shortest gap. */
@@ -199,7 +188,7 @@ async function listHookTakeover(
 
   return [
     ...grants,
-    ...listVaultCopy(replacing, replacement),
+    ...listAdapterTakeover(replacing, replacement),
     ...(await Promise.all(takeovers)),
     ...revocations,
   ];

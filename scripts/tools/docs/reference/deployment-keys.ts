@@ -26,6 +26,9 @@ const PROTOCOL: Keys = {
   ownProtocol: "For any other protocol. [`deployOnMarket`](../your-own-market.md#5-deploy) writes this key.",
   replaces:
     "The addresses of the live contracts that `deploy` [replaces](../../deployments/README.md#replace-a-contract).",
+  "modelFeeds.BTC":
+    "The feed of bitcoin in USD, which every model reads. It is needed where no reserve WBTC has one, on a chain whose feeds Breakwater does not know.",
+  "modelFeeds.ETH": "The same for ether, and a reserve WETH.",
   notes: "Free text for reviewers, which no command reads.",
 };
 

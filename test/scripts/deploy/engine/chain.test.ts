@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { SigningKey, Transaction } from "ethers";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import type { Rpc } from "../../../../committee/chain/rpc.ts";
-import { createSender, waitForFinality } from "../../../../scripts/deploy/engine/chain.ts";
+import { createSender } from "../../../../scripts/deploy/engine/chain.ts";
+import { waitForFinality } from "../../../../scripts/deploy/engine/finality.ts";
 import { main } from "../../../../scripts/deploy/commands/deploy.ts";
 import { FakeClock } from "../../../fixtures/endpoints/withProviders.ts";
 

@@ -6,7 +6,7 @@ import { readJsonFile } from "../../../../../committee/lib/json-file.ts";
 import { writeJson } from "../../../engine/record.ts";
 import { readPast } from "./read.ts";
 import type { PastInput } from "./read.ts";
-import { describePast } from "./words.ts";
+import { describePast } from "./turnout-table.ts";
 
 const FILE = "dao-past.json";
 

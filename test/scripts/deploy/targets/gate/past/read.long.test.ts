@@ -11,7 +11,7 @@ import { readExistingDao } from "../../../../../../scripts/deploy/targets/gate/d
 import { readPast } from "../../../../../../scripts/deploy/targets/gate/past/read.ts";
 import { REQUEST_LIMITS } from "../../../../../../scripts/deploy/targets/gate/past/request-limit.ts";
 import { isShortAs, judge } from "../../../../../../scripts/deploy/targets/gate/past/verdict.ts";
-import { describePast } from "../../../../../../scripts/deploy/targets/gate/past/words.ts";
+import { describePast } from "../../../../../../scripts/deploy/targets/gate/past/turnout-table.ts";
 import { Plan } from "../../../../../../scripts/deploy/engine/plan.ts";
 import { toQuorums } from "../../../../../../scripts/deploy/targets/gate/quorums.ts";
 import { findDefaultWindow } from "../../../../../../scripts/deploy/targets/gate/score-window.ts";

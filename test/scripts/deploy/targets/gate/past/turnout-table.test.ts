@@ -1,7 +1,10 @@
 import { expect } from "chai";
 import type { DaoPast } from "../../../../../../scripts/deploy/targets/gate/past/read.ts";
 import type { PastProposal } from "../../../../../../scripts/deploy/targets/gate/past/verdict.ts";
-import { adviseOnElevated, describePast } from "../../../../../../scripts/deploy/targets/gate/past/words.ts";
+import {
+  adviseOnElevated,
+  describePast,
+} from "../../../../../../scripts/deploy/targets/gate/past/turnout-table.ts";
 
 const BASE = { normal: 400n, allVotes: 10_000n };
 const TERMS = {
