@@ -68,7 +68,7 @@ export async function examineProposal(
   const vote = voteOf(snapshot, governor, marketId);
   const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
 
-  return async ({ block, at, kind, cancellers, isGateUnknown, votesAt, history }) => {
+  return async ({ block, at, kind, cancellers, isGateUnknown, history }) => {
     const addresses = cancellers.map(({ address }) => address);
     const terms = await readGovernor(governor, block, at, addresses, kind);
     const appointees = listAppointees(history.proposals);
@@ -76,6 +76,6 @@ export async function examineProposal(
       (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
-    return judge({ ...live, ...doubt, token: votesAt }, snapshot, terms.bands, degraded);
+    return judge({ ...live, ...doubt }, snapshot, terms.bands, degraded);
   };
 }

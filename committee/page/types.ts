@@ -245,7 +245,7 @@ export interface VoteState {
   readonly proposer?: Hex;
   /** When `does`, `why` and `loans` were read. Their figures are of that time, not of the state's block. */
   readonly checkedAt?: number;
-  /** The token whose holders vote, once they have delegated. */
+  /** The token whose holders vote, once they have delegated, or the vault that keeps its votes. */
   readonly token?: Hex | null;
   /** When that token measures each account's votes, in the governor's clock. */
   readonly votesAsOf?: string;

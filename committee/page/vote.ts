@@ -108,14 +108,14 @@ export async function readVote(
     votesAbi.at(token ?? governor).decimals(),
     kind.votingTimes(governor, id).start,
   ] as const;
-  const [[state, decimals, start], { votes, end: deadline, eta }, conditions, ofReplaced] = await Promise.all(
-    [
+  const [[state, decimals, start], { votes, end: deadline, eta }, conditions, ofReplaced, voting] =
+    await Promise.all([
       readOptionalViews(views, at),
       kind.readProgress(governor, id, askAt(at)),
       readConditions(snapshot, at, oracle),
       warnOfReplacedTargets(snapshot.actions ?? [], at, appointees),
-    ],
-  );
+      kind.readToken(governor, askAt(at)),
+    ]);
   if (state === null) return null;
   const [against = 0n, inFavour = 0n, abstain = 0n] = votes ?? [];
 
@@ -140,7 +140,9 @@ export async function readVote(
     ...(ofReplaced.length > 0 && { callsReplaced: true }),
     ...(cancellers.length > 0 &&
       (await describeCancellers({ ...warned, state: shown }, { cancellers, demands, calls }, at))),
-    ...(start !== null && { votesAsOf: start.toString() }),
+    // At Venus, a vault keeps the votes, and the token's own delegations count for nothing.
+    ...(voting && { token: voting.votesAt }),
+    ...(voting && start !== null && { votesAsOf: start.toString() }),
     conditions,
     state: shown,
     closesAt: typeof deadline === "bigint" ? Number(await times.momentOf(deadline)) : vote.closesAt,

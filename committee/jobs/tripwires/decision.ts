@@ -1,4 +1,5 @@
 // W6 A gap is accepted only by a decision about that asset, made after the gap appeared. In doubt, nodes freeze once more.
+import { EventFragment } from "ethers";
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { readAllLogs, topicOf } from "../../chain/logs.ts";
@@ -78,15 +79,19 @@ export async function findDecision(
 ): Promise<Proof> {
   const inquiry = { ...lifting, survey, rpc, at, past: new Past(rpc, lifting.head, at) };
 
+  let raises: Proof["raises"];
+
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     // An endpoint may have forgotten the state, or refuse a simulation or a search of logs.
     const proof = await proveDecision(inquiry).catch((): Proof => ({ decision: "unknown" }));
     at.signal.throwIfAborted();
     if (proof.decision !== "unknown") return proof;
+    raises ??= proof.raises;
   }
 
   if (await isStillStopped(inquiry)) return { decision: null };
   return {
+    raises,
     decision: lifting.isRepeated ? Number(lifting.head.timestamp) - LONGEST_DECISION_SECONDS : "unknown",
   };
 }
@@ -235,8 +240,14 @@ async function findOwnRaise(inquiry: Inquiry): Promise<bigint | null> {
  * shows in the block before an event of the switches or of the guardian.
  */
 async function hasStoodSince(first: bigint, freezes: readonly RawLog[], inquiry: Inquiry): Promise<boolean> {
-  const { frozen, rpc, at, past } = inquiry;
-  const query = { address: await findSwitches(inquiry), topics: [] };
+  const { survey, frozen, rpc, at, past } = inquiry;
+
+  // The endpoint may have forgotten these blocks, so the events of the pool's users must not make them matter.
+  const events = survey.protocol && PROTOCOLS[survey.protocol].controls?.events;
+  const topics = events
+    ? [Object.keys(events).map((signature) => EventFragment.from(signature).topicHash)]
+    : [];
+  const query = { address: await findSwitches(inquiry), topics };
   const changes = await readAllLogs(rpc, query, first + 2n, frozen.number, at.signal);
 
   for (const block of new Set([...freezes, ...changes].map(({ blockNumber }) => BigInt(blockNumber) - 1n)))

@@ -62,8 +62,7 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
 
     if (raises === undefined) {
       if (cap > 0n) return "in force";
-      if ((await listWaitingRaises(vault, asset, rpc, at)).length > 0) return "waiting";
-      return (await readRaises(vault, rpc, at.signal)).problem === null ? "none" : "unknown";
+      return (await listWaitingRaises(vault, asset, rpc, at)).length > 0 ? "waiting" : "none";
     }
 
     if (cap > 0n && raises.includes(data)) return "in force";

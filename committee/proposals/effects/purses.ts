@@ -100,43 +100,37 @@ export function saidOf({ payments }: Purse): bigint {
   return total(payments, "outflow") + sum(allowed);
 }
 
-const listOutgoing = (effects: readonly Effect[], snapshot: ProposalSnapshot): Purse[] =>
-  pursesOf(
-    effects.filter((one): one is Payment => one.money !== undefined && !comesIn(one, snapshot)),
-    snapshot,
-  );
-
-/** How much of one token may leave the DAO's accounts and other payers, by the calls or by the simulation. */
+/** How much of the voting token, also behind shares, may leave the DAO's accounts and other payers, by the calls or by the simulation. */
 export function countLeaving(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const purses = listOutgoing(effects, snapshot).filter((purse) => purse.token === token);
+  const payments = effects.filter(
+    (one): one is Payment => one.money !== undefined && !comesIn(one, snapshot),
+  );
+  const purses = pursesOf(payments, snapshot);
+  const count = (isOfDao: boolean, amountIn: (purse: Purse) => bigint): bigint =>
+    sum(
+      purses
+        .filter(({ payer }) => (payer === null) === isOfDao)
+        .map((purse) =>
+          purse.token === token ? amountIn(purse) : toVotes(amountIn(purse), purse.token, snapshot),
+        ),
+    );
 
-  return sum(purses.map((purse) => larger(saidOf(purse), purse.seen)));
+  // Tokens and shares are one sum, so that what the DAO redeems and pays on counts once.
+  return (
+    larger(
+      count(true, saidOf),
+      count(true, ({ seen }) => seen),
+    ) + count(false, saidOf)
+  );
 }
 
-/** The voting tokens behind the shares that may leave. What the DAO redeems for itself does not leave. */
-export function countBehindShares(
-  votingToken: Hex,
-  effects: readonly Effect[],
-  snapshot: ProposalSnapshot,
-): bigint {
-  const purses = listOutgoing(
-    effects.filter(({ call }) => !call?.isRemote),
-    snapshot,
-  );
-  const toVotes = ({ token }: Purse, shares: bigint): bigint => {
-    const { votes = 0n, supply = 0n } = snapshot.assets[token]?.backing ?? {};
-    if (shares <= 0n) return 0n;
+/** The voting tokens that stand behind so many units of another token, such as a vault's shares. */
+export function toVotes(shares: bigint, token: Hex, { assets }: ProposalSnapshot): bigint {
+  const { votes = 0n, supply = 1n } = assets[token]?.backing ?? {};
+  // Anybody's token can claim a backing, so shares that arrive make up for nothing.
+  if (shares <= 0n) return 0n;
 
-    return shares >= supply ? votes : (shares * votes) / supply;
-  };
-
-  const said = sum(purses.map((purse) => toVotes(purse, saidOf(purse))));
-  const seen = sum(purses.map((purse) => toVotes(purse, purse.seen)));
-  const redeemed = larger(
-    0n,
-    -sum(purses.flatMap((purse) => (purse.token === votingToken ? purse.seen : []))),
-  );
-  return larger(said, seen - redeemed);
+  return shares >= supply ? votes : (shares * votes) / supply;
 }
 
 /** The allowances of the DAO's accounts that the simulation has raised, as they stand after it. */

@@ -5,7 +5,7 @@ import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
 import { ETHER as NOBODY } from "./called.ts";
 import type { Effect, Weighed } from "./called.ts";
 import { GRAVE } from "./parameters.ts";
-import { ALL, countBehindShares, countLeaving, isOwn, sumAllowancesLeft } from "./purses.ts";
+import { ALL, countLeaving, isOwn, sumAllowancesLeft, toVotes } from "./purses.ts";
 
 const VOTING_POWER = "voting power";
 /** The effect's subject, if a call delegates some of the votes. */
@@ -37,18 +37,20 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const isRecorded = snapshot.actions?.every(({ calldata }) => calldata !== null);
   if (token === null || quorum === null || !isRecorded) return [];
 
-  const moves = effects.filter(
-    ({ call, money }) =>
-      money && !call?.isRemote && (snapshot.assets[money.token]?.pays ?? money.token) === token,
+  const here = effects.filter(({ call }) => !call?.isRemote);
+  const moves = here.filter(
+    ({ money }) => money && (snapshot.assets[money.token]?.pays ?? money.token) === token,
   );
   const minted = moves.filter(({ kind, to }) => kind === "mint" && (to === null || !isOwn(to, snapshot)));
   const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
 
-  const paid = countLeaving(token, moves, snapshot) + countBehindShares(token, effects, snapshot);
+  const paid = countLeaving(token, here, snapshot);
   const said = paid + countTokens(minted, snapshot) + sum(delegated);
   const votes = larger(
     said,
-    (snapshot.simulation?.gainedVotes ?? 0n) + countPromised(token, moves, snapshot),
+    (snapshot.simulation?.gainedVotes ?? 0n) +
+      countPromised(token, moves, snapshot) +
+      countUnredeemed(here, snapshot),
   );
   const severity = GRAVE * ramp(ratio(votes, quorum), ...HANDED_OVER);
   if (severity === 0 && delegated.length === 0) return [];
@@ -82,6 +84,16 @@ function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalS
   });
 
   return sumAllowancesLeft(token, snapshot) + countTokens(unseen, snapshot);
+}
+
+/** The votes behind shares that others get or may take. The simulation shows them as votes only once they are redeemed. */
+function countUnredeemed(effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const given = effects.filter(
+    ({ kind, call, to }) =>
+      !isOwn(to, snapshot) && (kind === "approval" || call?.signature?.startsWith("transfer")),
+  );
+
+  return sum(given.map(({ money }) => (money ? toVotes(money.amount ?? ALL, money.token, snapshot) : 0n)));
 }
 
 /** The accounts that give their votes to somebody outside the DAO. Null is an executor whose address is not known. */

@@ -32,3 +32,20 @@ describe("A proposal whose only snapshot is from before its vote", () => {
     expect(await readQuorums()).to.deep.equal([percentOfVotes(8), percentOfVotes(4)].map(String));
   });
 });
+
+describe("A proposal whose token does not keep its votes itself, as at Venus", () => {
+  it("names the contract that its governor asks, for a voter's power and for delegating", async () => {
+    const world = await networkHelpers.loadFixture(inSeconds);
+    const { governor, multicall } = world.addresses;
+    await world.dao.propose();
+    const { snapshot } = await take(world);
+    const reader = openRpc();
+    const block = await reader.head(NEVER);
+    const at = { reader, multicall, blockHash: block.hash, signal: NEVER };
+
+    const ofOtherToken = { ...voteOf(snapshot, governor, "0x01"), token: multicall };
+    const live = await readVote(ofOtherToken, snapshot, await readGovernor(governor, block, at), at);
+
+    expect(live?.token).to.equal(snapshot.power.token);
+  });
+});

@@ -315,6 +315,18 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
       );
     });
 
+  it("count once if the DAO takes them out and pays them on", async () => {
+    const { dao, vault, treasury, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const actions = [
+      act(vault, "withdraw(uint256,address,address)", dao.percent(2), treasury, treasury),
+      act(dao.token, "transfer(address,uint256)", thief, dao.percent(2)),
+    ];
+
+    const { why, does } = await reviewer.reviewDraft(actions, TEXT);
+
+    expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+  });
+
   it("are not handed over if the DAO takes them out for itself", async () => {
     const { dao, vault, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
     const withdrawal = act(vault, "withdraw(uint256,address,address)", dao.percent(5), treasury, treasury);
