@@ -9,7 +9,7 @@ import { unpackScores } from "../../committee/consensus/report/scores.ts";
 import { recoverSigner } from "../../committee/consensus/report/verify.ts";
 import { Cache } from "./keys.ts";
 import { AT, DOMAIN, EMERGENCY_SECONDS, MAX_AGE_SECONDS, MIN_MODELS } from "./state.ts";
-import { ORDER_DOMAIN, ROUND_SECONDS, WATCHED } from "./state.ts";
+import { ORDER_DOMAIN, ROUND_SECONDS, setupAfter, WATCHED } from "./state.ts";
 import type { Block, Setup, State } from "./state.ts";
 
 export interface Call {
@@ -129,6 +129,18 @@ function submit(report: ReturnType<typeof reportIn>, place: Place): Result {
   return { ...place.state, scores: { ...scores, ...Object.fromEntries(stored) } };
 }
 
+/** An order stays valid while only weights move, so each digest since the last suspension or return counts. */
+function listDigestsForOrders({ changes, members }: Setup): readonly Hex[] {
+  const first = Math.max(
+    0,
+    changes.findLastIndex((change) => "member" in change),
+  );
+
+  return changes
+    .slice(first)
+    .map((_, later) => setupAfter(members.length, changes.slice(0, first + later + 1)).committeeDigest);
+}
+
 /** The policy's ceiling is the highest rung, and its budget is never spent. */
 function raise({ order, signatures }: ReturnType<typeof orderIn>, { state, time }: Place): Result {
   const { ladder, setup } = state;
@@ -141,7 +153,7 @@ function raise({ order, signatures }: ReturnType<typeof orderIn>, { state, time 
   if (order.validUntil > time + EMERGENCY_SECONDS) return "OrderValidTooLong";
   const fault = faultOfSigners(signatures, setup);
   if (fault !== null) return fault;
-  if (order.committeeDigest !== setup.committeeDigest) return "WrongCommittee";
+  if (!listDigestsForOrders(setup).includes(order.committeeDigest)) return "WrongCommittee";
   if (signatures.length < setup.quorum) return "TooFewSigners";
   const digest = orderDigest(ORDER_DOMAIN, order);
   if (signatures.some((one) => recoverSigner(digest, one) !== setup.members[one.member]!.signer))
