@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { describeAction } from "../../app/vote-view/action.ts";
-import { ballotOf, listSides, powerOf } from "../../app/wallet.ts";
+import { ballotOf, delegationOf, listSides, powerOf } from "../../app/wallet.ts";
 import { readDraftFile } from "../../scripts/proposals/draft-file.ts";
 import { aLendingPool } from "../committee/pool/aLendingPool.ts";
 import { call } from "../committee/proposals/aProposal.ts";
@@ -109,6 +109,19 @@ for (const kind of KINDS)
       await dao.untilReady(proposal);
       await press("executed");
       expect(await dao.stateOf(proposal)).to.equal(STATE.executed);
+    });
+
+    it("of the button Delegate gives an account's votes to another, for the next proposal", async () => {
+      await setUp(await network.create());
+      await dao.propose([GATED_CALL], "First");
+      const { token } = await reviewer.reviewNewest();
+
+      await dao.minnow.sendTransaction(delegationOf(token!, dao.stranger.address));
+      const proposal = await dao.propose([GATED_CALL], "Second", dao.whale);
+      await dao.untilVote(proposal);
+      await dao.vote(proposal, dao.stranger);
+
+      expect(BigInt((await reviewer.reviewNewest()).tally.for)).to.equal(dao.percent(4));
     });
 
     it("of deploy is executed by the timelock that owns the pool", async () => {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
-import { addTimelock, startNode } from "./incidents.ts";
+import { KEPT_BLOCKS, addTimelock, forgetOldState, startNode } from "./incidents.ts";
 import { encodeLines, prepareLines, readAlertsLifting, sendLines } from "./owner.ts";
 import { succeeds } from "./row.ts";
 import { describeRows } from "./suite.ts";
@@ -126,6 +126,61 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
       await vault.revoke(ofCollateral!.data);
       await node.react();
       expect(await guarded.readRung()).to.equal(RUNG.freeze);
+    });
+
+  for (const outcome of name === "vaultV2" ? ["executed", "revoked"] : [])
+    it(`W6 knows that a raise was ${outcome}, although the same raise was executed before the freeze`, async () => {
+      const guarded = await open();
+      const { vault } = guarded.pool.world as WorldOf<"vaultV2">;
+      await guarded.order(RUNG.freeze);
+      await sendLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      await guarded.connection.networkHelpers.time.increase(8 * 86_400);
+
+      const node = await startNode(guarded);
+      await node.setMarket(0, 0.3);
+      const [ofCollateral, ofRoute] = await encodeLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      for (const { data } of [ofCollateral!, ofRoute!]) await vault.submit(data);
+      await node.look(VAULT_TIMELOCK);
+      await guarded.pool.owner.sendTransaction(ofRoute!);
+      await node.react();
+
+      // The node does not look before the cap is lowered again.
+      if (outcome === "executed") {
+        const [idData, cap] = vault.interface.decodeFunctionData("increaseAbsoluteCap", ofCollateral!.data);
+        await guarded.pool.owner.sendTransaction(ofCollateral!);
+        await vault.decreaseAbsoluteCap(idData as string, (cap as bigint) - 1n);
+      } else await vault.revoke(ofCollateral!.data);
+
+      await node.restart();
+      await node.react();
+      expect([await guarded.readRung(), ...node.refused]).to.deep.equal([
+        outcome === "executed" ? RUNG.none : RUNG.freeze,
+      ]);
+    });
+
+  if (name !== "metaMorpho" && name !== "vaultV2")
+    it("W6 accepts a lifting on an endpoint without old state, although a user came just after the freeze", async () => {
+      const guarded = await open();
+      const { ethers, networkHelpers } = guarded.connection;
+      const [, second] = guarded.pool.collaterals;
+      const holder = await ethers.provider.getSigner(10);
+      await second.supply(holder, 80_000);
+      await second.borrow(holder, 1_000);
+
+      const node = await startNode(guarded, forgetOldState(guarded));
+      await guarded.order(RUNG.freeze);
+      await networkHelpers.mine(2);
+      await second.repay(holder, 500);
+      await node.setMarket(0, 0.3);
+
+      await networkHelpers.mine(2 * KEPT_BLOCKS);
+      await node.react();
+      await sendLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      await node.react();
+
+      // The tutorial's reader does not name the events of its switches, so any event of the pool may be one.
+      const rung = name === "basic" ? RUNG.freeze : RUNG.none;
+      expect([await guarded.readRung(), ...node.refused]).to.deep.equal([rung]);
     });
 
   for (const danger of name === "metaMorpho" ? ["gap", "jump of the supply"] : [])

@@ -6,6 +6,7 @@ import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
 import { safeAbi } from "../../committee/jobs/tripwires/sent-calls.ts";
 import { pin } from "../../committee/jobs/tripwires/watcher.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
+import { askChain } from "../../scripts/local-chain/rpc.ts";
 import { aStore } from "../committee/jobs/tripwires/aScriptedPool.ts";
 import { NEVER, aWatcher } from "../committee/jobs/tripwires/aWatchedPool.ts";
 import { deployCompoundTimelock } from "../fixtures/adapters/compoundTimelock.ts";
@@ -98,6 +99,23 @@ function addForgeries({ connection, pool }: GuardedPool): Tamper {
 
   return (method, params) =>
     method === "eth_getBlockByNumber" && params[1] === true ? readBlock(params) : undefined;
+}
+
+/** For so many blocks geth keeps the state by default. */
+export const KEPT_BLOCKS = 128;
+
+/** An endpoint that is no archive. */
+export function forgetOldState({ connection: { ethers, provider } }: GuardedPool): Tamper {
+  async function call(params: readonly unknown[]): Promise<unknown> {
+    const place = params[1] as string | { readonly blockHash: string };
+    const block = await ethers.provider.getBlock(typeof place === "string" ? place : place.blockHash);
+    if (block!.number < (await ethers.provider.getBlockNumber()) - KEPT_BLOCKS)
+      throw new Error("missing trie node");
+
+    return askChain(provider, "eth_call", params, "hardhat");
+  }
+
+  return (method, params) => (method === "eth_call" ? call(params) : undefined);
 }
 
 /** A node with a reference feed for each collateral. A quorum signs whatever it would sign. */

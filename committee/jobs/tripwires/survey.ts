@@ -102,31 +102,21 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const calls = new Set([...(sequencer ? [sequencer] : []), ...assets.flatMap(callsOf)]);
   const sound = priced.flatMap(([{ price }, usd]) => (usd > 0 ? price.calls : []));
   const requests = [...(await setFailingApart([...new Set([...calls, ...sound])], at)), ...failing];
-  const {
-    protocol,
-    liftOf,
-    findRaise,
-    nameRaises,
-    readRaise,
-    listSubmitters,
-    isOwnSwitchSet,
-    problems = [],
-  } = listings;
   return {
     plan,
-    protocol,
+    protocol: listings.protocol,
     assets,
     tokens,
     lentFeed,
     sequencer,
     requests,
-    liftOf,
-    findRaise,
-    nameRaises,
-    readRaise,
-    listSubmitters,
-    isOwnSwitchSet,
-    problems,
+    liftOf: listings.liftOf,
+    findRaise: listings.findRaise,
+    nameRaises: listings.nameRaises,
+    readRaise: listings.readRaise,
+    listSubmitters: listings.listSubmitters,
+    isOwnSwitchSet: listings.isOwnSwitchSet,
+    problems: listings.problems ?? [],
   };
 }
 

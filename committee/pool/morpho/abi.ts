@@ -25,6 +25,7 @@ export const PRICE_SCALE = 10n ** 36n;
 
 /** MetaMorpho and Vaults V2: each has a part of it. */
 export const vaultAbi = new Abi([
+  "event Accept(bytes4 indexed selector, bytes data)",
   "event Constructor(address indexed owner, address indexed asset)",
   "event RemoveAdapter(address indexed adapter)",
   "event SetWithdrawQueue(address indexed caller, bytes32[] ids)",

@@ -69,7 +69,11 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
 
     const times = await readExecutableAt(vault, raises, at);
     if (times.includes(null)) return "unknown";
-    return times.some(Boolean) ? "waiting" : "none";
+    if (times.some(Boolean)) return "waiting";
+
+    // The cap may have changed again since. Without proof of an execution, nodes freeze once more.
+    const { executed } = await readRaises(vault, rpc, at.signal);
+    return raises.some((call) => executed.has(call)) ? "in force" : "none";
   },
 });
 

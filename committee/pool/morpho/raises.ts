@@ -16,6 +16,8 @@ export interface Raises {
   readonly calls: readonly Hex[];
   /** By call, the block in which it was last submitted. */
   readonly submittedIn: ReadonlyMap<Hex, bigint>;
+  /** The calls whose last submission is known to have been executed. The vault's state does not tell them from revoked ones. */
+  readonly executed: ReadonlySet<Hex>;
   /** Why there may be more; null once every block since the vault's creation has been searched. */
   readonly problem: string | null;
 }
@@ -23,6 +25,7 @@ export interface Raises {
 type Reader = Pick<Rpc, "send" | "head">;
 
 const [CREATED, SUBMITTED] = [topicOf(vaultAbi, "Constructor"), topicOf(vaultAbi, "Submit")];
+const EXECUTED = topicOf(vaultAbi, "Accept");
 const RAISE = zeroPadBytes(vaultAbi.selectorOf("increaseAbsoluteCap"), 32);
 /** The search goes back so many blocks at a time: recent raises matter most, and nobody tells how old the vault is. */
 const STEP_BLOCKS = 10_000n;
@@ -34,6 +37,7 @@ class Search {
   readonly #vault: Hex;
   readonly #rpc: Reader;
   readonly #submittedIn = new Map<Hex, bigint>();
+  readonly #executedIn = new Map<Hex, bigint>();
   /** The blocks from the first to the second are searched, or in `#gaps`. */
   #span: readonly [bigint, bigint] | null = null;
   #gaps: { from: bigint; readonly to: bigint }[] = [];
@@ -60,7 +64,18 @@ class Search {
     });
     const problem =
       why && `Not all events of the vault ${this.#vault} are known (${why.replace(/\.$/, "")}).`;
-    return { calls: [...this.#submittedIn.keys()], submittedIn: this.#submittedIn, problem };
+    const calls = [...this.#submittedIn.keys()];
+    const executed = new Set([...this.#executedIn.keys()].filter((call) => this.#isExecuted(call)));
+
+    return { calls, submittedIn: this.#submittedIn, executed, problem };
+  }
+
+  /** A later submission of the same call may hide in blocks that are not searched yet. */
+  #isExecuted(call: Hex): boolean {
+    const block = this.#executedIn.get(call) ?? -1n;
+    const isSearched = this.#gaps.every(({ from, to }) => from > to || to < block);
+
+    return isSearched && block >= (this.#submittedIn.get(call) ?? 0n);
   }
 
   /** Resolves with why it is not finished. */
@@ -69,7 +84,7 @@ class Search {
     const [oldest, newest] = this.#span ?? [head + 1n, head];
     if (this.#span !== null) this.#gaps.unshift({ from: LogCursor.after(newest).next, to: head });
     this.#span = [oldest, head];
-    const query = { address: this.#vault, topics: [[CREATED, SUBMITTED]] };
+    const query = { address: this.#vault, topics: [[CREATED, SUBMITTED, EXECUTED]] };
     let requests = 0;
     for (let gap = this.#nextGap(); gap !== undefined; gap = this.#nextGap()) {
       for await (const { logs, to } of readStretches(this.#rpc, query, gap.from, gap.to, signal)) {
@@ -96,11 +111,13 @@ class Search {
 
   #note(log: RawLog): void {
     if (log.topics[0] === CREATED) this.#hasSeenCreation = true;
-    if (log.topics[0] !== SUBMITTED || log.topics[1] !== RAISE) return;
+    if (log.topics[0] === CREATED || log.topics[1] !== RAISE) return;
 
-    const call = vaultAbi.decodeEventLog("Submit", log.data)["data"] as Hex;
+    const isSubmission = log.topics[0] === SUBMITTED;
+    const call = vaultAbi.decodeEventLog(isSubmission ? "Submit" : "Accept", log.data)["data"] as Hex;
+    const blocks = isSubmission ? this.#submittedIn : this.#executedIn;
     const block = BigInt(log.blockNumber);
-    if (block >= (this.#submittedIn.get(call) ?? 0n)) this.#submittedIn.set(call, block);
+    if (block >= (blocks.get(call) ?? 0n)) blocks.set(call, block);
   }
 }
 

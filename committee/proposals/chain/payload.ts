@@ -1,23 +1,14 @@
-import { ChainError } from "../../chain/errors.ts";
-import { votesAbi } from "../../lib/abi.ts";
-import { Abi } from "../../lib/calls.ts";
-import { isHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { readOptionalViews } from "../../chain/views.ts";
 import type { Dao } from "./dao.ts";
 import { addNamedCancellers, readGate } from "./gate.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { decodeActions, flatten, fragmentOf } from "../decode/calls.ts";
 import type { DecodedCall, Signatures } from "../decode/calls.ts";
-import { ETHER, effectsOf, namedAddresses } from "../effects/called.ts";
-import type { Effect } from "../effects/called.ts";
-import { mayNameNft } from "../effects/nfts.ts";
+import { effectsOf, namedAddresses } from "../effects/called.ts";
 import { precedentOf } from "../effects/precedent.ts";
-import { QUOTED_ASSETS } from "../effects/purses.ts";
-import { findDelegator, isDelegationOf } from "../effects/voting-power.ts";
 import type { ProposalAction, ProposalJson } from "../snapshot.ts";
-import { readBacking } from "./backing.ts";
+import { readAssets } from "./assets.ts";
 import { nameModels } from "./model-names.ts";
 import { readOwnContracts } from "./own-contracts.ts";
 import type { PublishedFunctions } from "./published.ts";
@@ -236,117 +227,4 @@ function describeContracts(
     return [address, known] as const;
   });
   return Object.fromEntries(facts);
-}
-
-const comptrollerAbi = new Abi(["function getCompAddress() view returns (address)"]);
-const erc165Abi = new Abi(["function supportsInterface(bytes4 id) view returns (bool)"]);
-const vaultAbi = new Abi(["function convertToShares(uint256 assets) view returns (uint256)"]);
-const ERC_721 = "0x80ac58cd";
-const MOST_ASSETS = 200;
-type Assets = NonNullable<ProposalJson["assets"]>;
-
-/** Symbols, decimals and the payers' balances of the tokens that the effects name. */
-async function readAssets(
-  effects: readonly Effect[],
-  simulation: ProposalJson["simulation"],
-  own: readonly Hex[],
-  { at: shared, token: votingToken }: Dao,
-): Promise<Pick<PayloadJson, "assets" | "areAssetsCutShort">> {
-  // A batch of their own: a token that burns its gas must not fail what other proposals ask.
-  const at = { ...shared };
-  const ofVaults = { ...shared };
-  const here = effects.filter(({ call }) => call?.isRemote !== true);
-  const seen = [...(simulation?.changes ?? []), ...(simulation?.events ?? [])];
-  const payments = here.flatMap(({ money }) => money ?? []);
-  const delegations = here.filter((effect) => isDelegationOf(votingToken, effect));
-  const paid = [
-    ...(votingToken && (delegations.length > 0 || simulation?.gainedVotes) ? [votingToken] : []),
-    ...payments.map(({ token }) => token),
-    ...here.filter(mayNameNft).map(({ target }) => target),
-    ...(simulation?.balances ?? []).map(({ token }) => token),
-  ];
-  const moved = new Set([
-    ...paid,
-    ...seen.flatMap(({ what, target }) => (/allowance|sent/.test(what) ? target : [])),
-  ]);
-  const subjects = [...here, ...seen]
-    .map(({ subject }) => subject?.slice(0, 42))
-    .filter((one) => isHex(one, 20));
-  const readOne = async (named: Hex): Promise<Assets> => {
-    const isPayer = payments.some(({ token, isComp }) => isComp && token === named);
-    const [pays] = isPayer ? await readOptionalViews([comptrollerAbi.at(named).getCompAddress()], at) : [];
-    const token = typeof pays === "string" ? lowerHex(pays) : named;
-    const payers = [
-      ...delegations.flatMap((effect) => findDelegator(effect) ?? []),
-      ...payments.flatMap((one) =>
-        one.token === named || one.token === token || one.isComp ? (one.from ?? []) : [],
-      ),
-    ];
-    const holders = moved.has(named) ? [...new Set([...own, ...payers])] : [];
-    const isVault = payments.some((one) => one.token === token && one.assets !== undefined);
-    const { [token]: asset } = await readAsset(token, holders, isVault, at);
-    const mayHoldVotes = asset && votingToken && moved.has(named) && ![votingToken, ETHER].includes(token);
-    const backing = mayHoldVotes ? await readBacking(token, votingToken, at, ofVaults) : null;
-    return {
-      ...(token === named ? {} : { [named]: { pays: token } }),
-      ...(asset && { [token]: { ...asset, ...(backing && { backing }) } }),
-    };
-  };
-  try {
-    const tokens = [...new Set([...moved, ...subjects])].slice(0, MOST_ASSETS) as Hex[];
-    const assets = Object.assign({}, ...(await Promise.all(tokens.map(readOne)))) as Assets;
-    if (votingToken && !(votingToken in assets) && Object.values(assets).some(({ backing }) => backing))
-      Object.assign(assets, await readOne(votingToken));
-
-    return moved.size > MOST_ASSETS ? { assets, areAssetsCutShort: true } : { assets };
-  } catch (error) {
-    if (error instanceof ChainError && (error.code === "CALL_REVERTED" || /gas/i.test(error.message)))
-      return { assets: {}, areAssetsCutShort: true };
-    throw error;
-  }
-}
-
-async function readAsset(
-  token: Hex,
-  holders: readonly Hex[],
-  isVault: boolean,
-  at: Dao["at"],
-): Promise<Assets> {
-  const { reader, blockHash, signal } = at;
-  const ether = async (holder: Hex) =>
-    BigInt((await reader.send("eth_getBalance", [holder, { blockHash }], signal)) as string);
-  const { symbol: symbolOf, decimals: decimalsOf, balanceOf } = votesAbi.at(token);
-  const [symbol, ownDecimals, isErc721, ...balances] =
-    token === ETHER
-      ? ([null, 18n, false, ...(await Promise.all(holders.map(ether)))] as const)
-      : await readOptionalViews(
-          [
-            symbolOf(),
-            decimalsOf(),
-            erc165Abi.at(token).supportsInterface(ERC_721),
-            ...holders.map((holder) => balanceOf(holder)),
-          ],
-          at,
-        );
-  // A token that can be divided takes amounts, whatever else it claims to be.
-  const isNft = isErc721 === true && (ownDecimals ?? 0n) === 0n;
-  const decimals = isNft ? 0n : ownDecimals;
-  if (typeof decimals !== "bigint" || decimals > 77n) return {};
-  const held = holders.flatMap((holder, i) =>
-    typeof balances[i] === "bigint" ? [[holder, String(balances[i])] as const] : [],
-  );
-  const [shares] = isVault
-    ? await readOptionalViews([vaultAbi.at(token).convertToShares(QUOTED_ASSETS)], at)
-    : [];
-  // Whoever deployed the token chose its symbol.
-  const isPlain = typeof symbol === "string" && /^[\w.+₮-]{1,24}$/.test(symbol);
-  return {
-    [token]: {
-      symbol: isPlain ? symbol : null,
-      decimals: Number(decimals),
-      ...(isNft && { isNft }),
-      ...(typeof shares === "bigint" && { quotedShares: String(shares) }),
-      balances: Object.fromEntries(held),
-    },
-  };
 }

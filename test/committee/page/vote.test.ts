@@ -1,6 +1,11 @@
 import { expect } from "chai";
+import { Contract, parseEther } from "ethers";
+import { network } from "hardhat";
+import { delegationOf, powerOf } from "../../../app/wallet.ts";
 import { readGovernor, readVote, voteOf } from "../../../committee/page/vote.ts";
-import { percentOfVotes } from "../../fixtures/deployGovernance.ts";
+import { MIN_DELAY, percentOfVotes } from "../../fixtures/deployGovernance.ts";
+import { deployGovernorOfKind } from "../../fixtures/deployGovernorOfKind.ts";
+import { aReviewer } from "../../scripts/proposals/aReviewer.ts";
 import { NEVER } from "../proposals/chain/aChainOfLogs.ts";
 import { inSeconds, networkHelpers, openRpc, take } from "../proposals/chain/aReadDao.ts";
 
@@ -33,19 +38,38 @@ describe("A proposal whose only snapshot is from before its vote", () => {
   });
 });
 
-describe("A proposal whose token does not keep its votes itself, as at Venus", () => {
-  it("names the contract that its governor asks, for a voter's power and for delegating", async () => {
-    const world = await networkHelpers.loadFixture(inSeconds);
-    const { governor, multicall } = world.addresses;
-    await world.dao.propose();
-    const { snapshot } = await take(world);
-    const reader = openRpc();
-    const block = await reader.head(NEVER);
-    const at = { reader, multicall, blockHash: block.hash, signal: NEVER };
+describe("A proposal at Venus, whose vault keeps the votes", () => {
+  it("counts a staker's power and delegates in the vault, and shows votes in the token's decimals", async () => {
+    const connection = await network.create();
+    const { ethers, provider } = connection;
+    const staker = await ethers.provider.getSigner(0);
+    const holder = await ethers.provider.getSigner(1);
+    const stake = parseEther("700000");
 
-    const ofOtherToken = { ...voteOf(snapshot, governor, "0x01"), token: multicall };
-    const live = await readVote(ofOtherToken, snapshot, await readGovernor(governor, block, at), at);
+    const token = await ethers.deployContract("PriorVotes");
+    const vault = await ethers.deployContract("StakedVotes", [token]);
+    for (const one of [staker, holder]) await token.mint(one, stake);
+    await token.approve(vault, stake);
+    await vault.deposit(stake);
 
-    expect(live?.token).to.equal(snapshot.power.token);
+    const { governor } = await deployGovernorOfKind({
+      connection,
+      kind: { version: "venus", clock: "blocks" },
+      token: await vault.getAddress(),
+      minDelay: MIN_DELAY,
+      deployer: staker,
+      guardian: staker,
+    });
+    const reviewer = await aReviewer(connection, new Contract(await governor.getAddress(), []));
+    await governor.getFunction("propose")([holder], [0], [""], ["0x"], "# Nothing", 1);
+    await connection.networkHelpers.mine(3);
+
+    const vote = await reviewer.reviewNewest();
+    const powers = [staker, holder].map(({ address }) => powerOf(vote, address, provider));
+    expect(await Promise.all(powers)).to.deep.equal([stake, 0n]);
+    expect(vote.tally.decimals).to.equal(18);
+
+    await staker.sendTransaction(delegationOf(vote.token!, holder.address));
+    expect(await vault.getCurrentVotes(holder)).to.equal(stake);
   });
 });

@@ -25,8 +25,10 @@ contract VaultV2Double {
     error ZeroAbsoluteCap();
     error ZeroAllocation();
 
+    event Accept(bytes4 indexed selector, bytes data);
     event Constructor(address indexed owner, address indexed asset);
     event RemoveAdapter(address indexed account);
+    event Revoke(address indexed sender, bytes4 indexed selector, bytes data);
     event Submit(bytes4 indexed selector, bytes data, uint256 executableAt);
 
     address public immutable owner;
@@ -55,6 +57,7 @@ contract VaultV2Double {
         if (from == 0) revert DataNotTimelocked();
         if (from > block.timestamp) revert TimelockNotExpired();
         delete executableAt[msg.data];
+        emit Accept(bytes4(msg.data), msg.data);
         _;
     }
 
@@ -79,6 +82,7 @@ contract VaultV2Double {
     function revoke(bytes calldata data) external onlyIf(_mayTighten()) {
         if (executableAt[data] == 0) revert DataNotTimelocked();
         delete executableAt[data];
+        emit Revoke(msg.sender, bytes4(data), data);
     }
 
     function increaseTimelock(bytes4 selector, uint256 duration) external afterItsWait {

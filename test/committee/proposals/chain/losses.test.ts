@@ -277,7 +277,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
   async function aVaultOfVotes() {
     const world = await aWorld();
     const { dao, treasury } = world;
-    const vault = await ethers.deployContract("ScriptedVault", [dao.token, 12]);
+    const vault = await ethers.deployContract("SecretiveVault", [dao.token, 12]);
     await dao.token.approve(vault, dao.percent(60));
     await vault.deposit(dao.percent(60), treasury);
 
@@ -313,6 +313,19 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
       expect((await world.reviewer.reviewDraft(route(world, shares / 100n), TEXT)).review.class).to.equal(
         "Low",
       );
+    });
+
+  for (const getter of ["totalAssets", "totalSupply"] as const)
+    it(`may all stand behind a few shares if the vault does not answer ${getter}`, async () => {
+      const { vault, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+      const payment = [act(vault, "transfer(address,uint256)", thief, SHARES_PER_ASSET)];
+      expect((await reviewer.reviewDraft(payment, TEXT)).review.class).to.equal("Low");
+
+      await vault.refuse(vault.interface.getFunction(getter).selector);
+      const { review, why } = await reviewer.reviewDraft(payment, TEXT);
+
+      expect(review.class).to.equal("Strict");
+      expect(why.join(" ")).to.contain("quorum");
     });
 
   it("count once if the DAO takes them out and pays them on", async () => {
