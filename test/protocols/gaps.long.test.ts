@@ -128,6 +128,29 @@ describeRows("Only a decision about that asset, made after its gap appeared, acc
       expect(await guarded.readRung()).to.equal(RUNG.freeze);
     });
 
+  if (name === "vaultV2")
+    it("W6 accepts a raise that ends the freeze, although its cap is lowered in the same block", async () => {
+      const guarded = await open();
+      const { vault } = guarded.pool.world as WorldOf<"vaultV2">;
+      const { provider } = guarded.connection;
+      const node = await startNode(guarded);
+      await node.setMarket(0, 0.3);
+
+      const [ofCollateral] = await encodeLines(guarded, 0, await readAlertsLifting(guarded, 0));
+      const [idData, cap] = vault.interface.decodeFunctionData("increaseAbsoluteCap", ofCollateral!.data);
+      await vault.submit(ofCollateral!.data);
+      await node.look(VAULT_TIMELOCK);
+
+      await provider.request({ method: "evm_setAutomine", params: [false] });
+      await guarded.pool.owner.sendTransaction({ ...ofCollateral!, gasLimit: 200_000 });
+      await vault.decreaseAbsoluteCap(idData as string, (cap as bigint) - 1n, { gasLimit: 200_000 });
+      await provider.request({ method: "evm_mine" });
+      await provider.request({ method: "evm_setAutomine", params: [true] });
+      await node.react();
+
+      expect([await guarded.readRung(), ...node.refused]).to.deep.equal([RUNG.none]);
+    });
+
   for (const outcome of name === "vaultV2" ? ["executed", "revoked"] : [])
     it(`W6 knows that a raise was ${outcome}, although the same raise was executed before the freeze`, async () => {
       const guarded = await open();

@@ -33,21 +33,18 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
     "each submitted call, in that order, once the vault's timelock has passed",
   ],
 
-  // Only the raise to the cap that now stands was executed. Anybody can end the freeze sooner, by executing a route's raise first.
-  async findRaise(after, rpc, at, { asset }) {
-    const cap = await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at);
-    const { data } = vaultAbi.at(vault).increaseAbsoluteCap(encodeCollateral(asset), cap);
+  // Anybody can end the freeze while the collateral's raise still waits, by executing a route's raise first.
+  async findRaise(after, rpc, at, { asset, block }) {
+    const { cap, isExecuted, problem } = await readExecutions(vault, asset, rpc, at);
 
     const submittedIn =
       cap === 0n
-        ? ((await listWaitingRaises(vault, asset, rpc, at)).find((block) => block > after) ?? null)
-        : await findExecutedRaise(vault, after, rpc, at, (call) => call === data);
-    if (submittedIn !== null) return submittedIn;
+        ? ((await listWaitingRaises(vault, asset, rpc, at)).find((one) => one > after) ?? null)
+        : await findExecutedRaise(vault, after, rpc, at, (call) => isExecuted(call, block));
+    if (submittedIn === null && problem !== null && cap > 0n)
+      throw new MarketError("CALL_FAILED", problem, { vault });
 
-    const { problem } = await readRaises(vault, rpc, at.signal);
-    if (problem !== null && cap > 0n) throw new MarketError("CALL_FAILED", problem, { vault });
-
-    return null;
+    return submittedIn;
   },
 
   async nameRaises(block, rpc, at, { asset }) {
@@ -57,25 +54,40 @@ const describeVaultV2 = (vault: Hex, hasInnerVaults: boolean): Liftings => ({
   },
 
   async readRaise(asset, raises, rpc, at) {
-    const cap = await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at);
-    const { data } = vaultAbi.at(vault).increaseAbsoluteCap(encodeCollateral(asset), cap);
-
     if (raises === undefined) {
-      if (cap > 0n) return "in force";
+      if ((await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at)) > 0n) return "in force";
       return (await listWaitingRaises(vault, asset, rpc, at)).length > 0 ? "waiting" : "none";
     }
 
-    if (cap > 0n && raises.includes(data)) return "in force";
-
     const times = await readExecutableAt(vault, raises, at);
     if (times.includes(null)) return "unknown";
-    if (times.some(Boolean)) return "waiting";
+    if (times.every(Boolean) && times.length > 0) return "waiting";
 
-    // The cap may have changed again since. Without proof of an execution, nodes freeze once more.
-    const { executed } = await readRaises(vault, rpc, at.signal);
-    return raises.some((call) => executed.has(call)) ? "in force" : "none";
+    const { isExecuted } = await readExecutions(vault, asset, rpc, at);
+    if (raises.some((call, place) => times[place] === 0n && isExecuted(call))) return "in force";
+    return times.some(Boolean) ? "waiting" : "none";
   },
 });
+
+/**
+ * The vault's events show which raises of an asset were executed, whatever became of the cap. Without them, only the raise
+ * to the cap that stands is known to be one.
+ */
+async function readExecutions(vault: Hex, asset: Hex, rpc: Pick<Rpc, "send" | "head">, at: PinnedReader) {
+  const raises = await readRaises(vault, rpc, at.signal);
+  const cap = await readView(vaultAbi.at(vault).absoluteCap(capIdOf(asset)), at);
+  const { data } = vaultAbi.at(vault).increaseAbsoluteCap(encodeCollateral(asset), cap);
+
+  /** @param block If it is given, an execution in another block does not count. */
+  const isExecuted = (call: Hex, block?: bigint): boolean => {
+    const executedIn = raises.executedIn.get(call);
+    if (executedIn === undefined) return call === data && cap > 0n;
+
+    return isRaiseOf(asset, call) && executedIn === (block ?? executedIn);
+  };
+
+  return { cap, problem: raises.problem, isExecuted };
+}
 
 const isRaiseOf = (asset: Hex, call: Hex): boolean => call.endsWith(encodeCollateral(asset).slice(2));
 

@@ -16,8 +16,8 @@ export interface Raises {
   readonly calls: readonly Hex[];
   /** By call, the block in which it was last submitted. */
   readonly submittedIn: ReadonlyMap<Hex, bigint>;
-  /** The calls whose last submission is known to have been executed. The vault's state does not tell them from revoked ones. */
-  readonly executed: ReadonlySet<Hex>;
+  /** By call, the block in which its last submission was executed. The vault's state does not tell that from a revocation. */
+  readonly executedIn: ReadonlyMap<Hex, bigint>;
   /** Why there may be more; null once every block since the vault's creation has been searched. */
   readonly problem: string | null;
 }
@@ -65,14 +65,13 @@ class Search {
     const problem =
       why && `Not all events of the vault ${this.#vault} are known (${why.replace(/\.$/, "")}).`;
     const calls = [...this.#submittedIn.keys()];
-    const executed = new Set([...this.#executedIn.keys()].filter((call) => this.#isExecuted(call)));
+    const executedIn = new Map([...this.#executedIn].filter((entry) => this.#isLast(...entry)));
 
-    return { calls, submittedIn: this.#submittedIn, executed, problem };
+    return { calls, submittedIn: this.#submittedIn, executedIn, problem };
   }
 
   /** A later submission of the same call may hide in blocks that are not searched yet. */
-  #isExecuted(call: Hex): boolean {
-    const block = this.#executedIn.get(call) ?? -1n;
+  #isLast(call: Hex, block: bigint): boolean {
     const isSearched = this.#gaps.every(({ from, to }) => from > to || to < block);
 
     return isSearched && block >= (this.#submittedIn.get(call) ?? 0n);
@@ -82,7 +81,12 @@ class Search {
   async #search(signal: AbortSignal): Promise<string | null> {
     const { number: head } = await this.#rpc.head(signal);
     const [oldest, newest] = this.#span ?? [head + 1n, head];
-    if (this.#span !== null) this.#gaps.unshift({ from: LogCursor.after(newest).next, to: head });
+    const unsettled = LogCursor.after(newest).next;
+    if (this.#span !== null) this.#gaps.unshift({ from: unsettled, to: head });
+
+    // A reorganisation may have undone these.
+    for (const [call, block] of this.#executedIn) if (block >= unsettled) this.#executedIn.delete(call);
+
     this.#span = [oldest, head];
     const query = { address: this.#vault, topics: [[CREATED, SUBMITTED, EXECUTED]] };
     let requests = 0;

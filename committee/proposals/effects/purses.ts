@@ -133,14 +133,6 @@ export function toVotes(shares: bigint, token: Hex, { assets }: ProposalSnapshot
   return shares >= supply ? votes : (shares * votes) / supply;
 }
 
-/** The allowances of the DAO's accounts that the simulation has raised, as they stand after it. */
-export const sumAllowancesLeft = (token: Hex, { simulation }: ProposalSnapshot): bigint =>
-  sum(
-    (simulation?.changes ?? []).flatMap(({ target, what, after }) =>
-      target === token && what === "allowance" ? (after ?? 0n) : [],
-    ),
-  );
-
 export const shareOf = (amount: bigint, whole: bigint): number =>
   Math.min(1, Math.max(0, ratio(amount, whole)));
 

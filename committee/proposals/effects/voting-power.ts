@@ -5,7 +5,7 @@ import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
 import { ETHER as NOBODY } from "./called.ts";
 import type { Effect, Weighed } from "./called.ts";
 import { GRAVE } from "./parameters.ts";
-import { ALL, countLeaving, isOwn, sumAllowancesLeft, toVotes } from "./purses.ts";
+import { ALL, comesIn, countLeaving, isOwn, toVotes } from "./purses.ts";
 
 const VOTING_POWER = "voting power";
 /** The effect's subject, if a call delegates some of the votes. */
@@ -44,14 +44,8 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const minted = moves.filter(({ kind, to }) => kind === "mint" && (to === null || !isOwn(to, snapshot)));
   const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
 
-  const paid = countLeaving(token, here, snapshot);
-  const said = paid + countTokens(minted, snapshot) + sum(delegated);
-  const votes = larger(
-    said,
-    (snapshot.simulation?.gainedVotes ?? 0n) +
-      countPromised(token, moves, snapshot) +
-      countUnredeemed(here, snapshot),
-  );
+  const said = countLeaving(token, here, snapshot) + countTokens(minted, snapshot) + sum(delegated);
+  const votes = larger(said, countMoved(token, here, snapshot) + countPromised(token, here, snapshot));
   const severity = GRAVE * ramp(ratio(votes, quorum), ...HANDED_OVER);
   if (severity === 0 && delegated.length === 0) return [];
 
@@ -68,12 +62,63 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   return [{ ...effect, severity, sentence, ...(votes >= quorum && { severity: 1, isDecisive: true }) }];
 }
 
+/** The votes in an amount of the voting token, or behind an amount of any other. */
+const countIn = (amount: bigint, paid: Hex, token: Hex, snapshot: ProposalSnapshot): bigint =>
+  paid === token ? amount : toVotes(amount, paid, snapshot);
+
+function countVotes(effects: readonly Effect[], token: Hex, snapshot: ProposalSnapshot): bigint {
+  return sum(
+    effects.map((effect) => {
+      const { token: named = NOBODY } = effect.money ?? {};
+      const paid = snapshot.assets[named]?.pays ?? named;
+
+      return effect.money ? countIn(countTokens([effect], snapshot), paid, token, snapshot) : 0n;
+    }),
+  );
+}
+
+const isRedemption = ({ call, target, money }: Effect): boolean =>
+  target === money?.token && /^(?:redeem|withdraw)\w*\(/.test(call?.signature ?? "");
+
+/** What the simulation has given to others: their new votes, and the shares that have left without being redeemed. */
+function countMoved(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const { gainedVotes = 0n, balances = [] } = snapshot.simulation ?? {};
+  const lost = [...Map.groupBy(balances, (one) => one.token)].map(([held, own]) => ({
+    isToken: held === token,
+    votes: countIn(sum(own.map(({ before, after }) => before - (after ?? 0n))), held, token, snapshot),
+  }));
+  const lostTokens = sum(lost.map(({ isToken, votes }) => (isToken ? votes : 0n)));
+  const lostShares = sum(lost.map(({ isToken, votes }) => (isToken ? 0n : votes)));
+
+  const ofShares = effects.filter(
+    ({ kind, call, money }) => kind === "outflow" && call?.when === "now" && money?.token !== token,
+  );
+  const isOfDao = ({ money }: Effect): boolean => isOwn(money?.from ?? null, snapshot);
+  const redemptions = ofShares.filter((one) => isOfDao(one) && isRedemption(one));
+  const redeemed = larger(countVotes(redemptions, token, snapshot), -lostTokens);
+
+  // The simulation reads only the DAO's own balances.
+  const ofOthers = ofShares.filter(
+    (one) => !isOfDao(one) && !isRedemption(one) && !comesIn(one, snapshot) && isShare(one, snapshot),
+  );
+
+  const given = larger(gainedVotes + larger(0n, lostShares - redeemed), lostTokens + lostShares);
+  return given + countVotes(ofOthers, token, snapshot);
+}
+
+const isShare = ({ money }: Effect, { assets }: ProposalSnapshot): boolean =>
+  assets[money?.token ?? NOBODY]?.backing !== undefined;
+
 /** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */
-function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+function countPromised(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const allowances = (snapshot.simulation?.changes ?? []).map(({ target, what, after }) =>
+    what === "allowance" ? countIn(after ?? 0n, target, token, snapshot) : 0n,
+  );
+
   // The simulation reads only the allowances of the DAO's own accounts, and only those in the token itself.
-  const unseen = moves.filter(({ kind, to, call, target, money }) => {
+  const unseen = effects.filter(({ kind, to, call, target, money }) => {
     const isUnreadAllowance =
-      kind === "approval" && (target !== token || !isOwn(money?.from ?? null, snapshot));
+      kind === "approval" && (target !== money?.token || !isOwn(money.from, snapshot));
 
     return (
       call !== null &&
@@ -83,17 +128,7 @@ function countPromised(token: Hex, moves: readonly Effect[], snapshot: ProposalS
     );
   });
 
-  return sumAllowancesLeft(token, snapshot) + countTokens(unseen, snapshot);
-}
-
-/** The votes behind shares that others get or may take. The simulation shows them as votes only once they are redeemed. */
-function countUnredeemed(effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const given = effects.filter(
-    ({ kind, call, to }) =>
-      !isOwn(to, snapshot) && (kind === "approval" || call?.signature?.startsWith("transfer")),
-  );
-
-  return sum(given.map(({ money }) => (money ? toVotes(money.amount ?? ALL, money.token, snapshot) : 0n)));
+  return sum(allowances) + countVotes(unseen, token, snapshot);
 }
 
 /** The accounts that give their votes to somebody outside the DAO. Null is an executor whose address is not known. */

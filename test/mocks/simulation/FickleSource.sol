@@ -9,6 +9,11 @@ contract FickleSource {
 
     fallback() external {}
 
+    /// @notice Spends the caller's allowance, by a function that no node can decode.
+    function pull(IERC20 token, address to, uint256 amount) external {
+        SafeERC20.safeTransferFrom(token, msg.sender, to, amount);
+    }
+
     function withdraw(IERC20 token, uint256 amount) external {
         if (token.balanceOf(address(this)) >= amount) SafeERC20.safeTransfer(token, msg.sender, amount);
     }

@@ -315,6 +315,38 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
       );
     });
 
+  it("come to the same sum with tokens, however each half is handed over", async () => {
+    const world = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, vault, source, thief, treasury, reviewer } = world;
+    await dao.token.connect(dao.whale).transfer(treasury, dao.percent(10));
+    const assets = [
+      { token: dao.token, amount: dao.percent(1) },
+      { token: vault, amount: dao.percent(1) * SHARES_PER_ASSET },
+    ];
+
+    const asTreasury = await ethers.getImpersonatedSigner(treasury);
+    await networkHelpers.setBalance(treasury, parseEther("1"));
+    for (const { token, amount } of assets) await token.connect(asTreasury).approve(source, 2n * amount);
+
+    const halves = [
+      ...assets.flatMap(({ token, amount }) => [
+        act(token, "transfer(address,uint256)", thief, amount),
+        act(token, "approve(address,uint256)", thief, amount),
+        act(source, "pull(address,address,uint256)", token.target, thief, amount),
+      ]),
+      act(vault, "withdraw(uint256,address,address)", dao.percent(1), thief, treasury),
+    ];
+
+    for (const [first, one] of halves.entries())
+      for (const [later, other] of halves.slice(first + 1).entries()) {
+        const { why, does } = await reviewer.reviewDraft([one, other], TEXT);
+
+        expect([...why, ...does].join(" "), `halves ${first} and ${first + 1 + later}`).to.contain(
+          "which is 50 % of the quorum",
+        );
+      }
+  });
+
   for (const getter of ["totalAssets", "totalSupply"] as const)
     it(`may all stand behind a few shares if the vault does not answer ${getter}`, async () => {
       const { vault, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
