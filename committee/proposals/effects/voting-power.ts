@@ -5,7 +5,7 @@ import { larger, measureQuorum, ramp, ratio, sum } from "../tally.ts";
 import { ETHER as NOBODY } from "./called.ts";
 import type { Effect, Weighed } from "./called.ts";
 import { GRAVE } from "./parameters.ts";
-import { ALL, comesIn, countLeaving, isOwn, toVotes } from "./purses.ts";
+import { ALL, countLeaving, isOwn, toVotes } from "./purses.ts";
 
 const VOTING_POWER = "voting power";
 /** The effect's subject, if a call delegates some of the votes. */
@@ -77,37 +77,41 @@ function countVotes(effects: readonly Effect[], token: Hex, snapshot: ProposalSn
   );
 }
 
-const isRedemption = ({ call, target, money }: Effect): boolean =>
-  target === money?.token && /^(?:redeem|withdraw)\w*\(/.test(call?.signature ?? "");
-
-/** What the simulation has given to others: their new votes, and the shares that have left without being redeemed. */
-function countMoved(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const { gainedVotes = 0n, balances = [] } = snapshot.simulation ?? {};
-  const lost = [...Map.groupBy(balances, (one) => one.token)].map(([held, own]) => ({
-    isToken: held === token,
-    votes: countIn(sum(own.map(({ before, after }) => before - (after ?? 0n))), held, token, snapshot),
-  }));
-  const lostTokens = sum(lost.map(({ isToken, votes }) => (isToken ? votes : 0n)));
-  const lostShares = sum(lost.map(({ isToken, votes }) => (isToken ? 0n : votes)));
-
-  const ofShares = effects.filter(
-    ({ kind, call, money }) => kind === "outflow" && call?.when === "now" && money?.token !== token,
+/** The calls' own transfers of shares to others. A redemption pays voting tokens, which the simulation shows as votes. */
+function listShareTransfers(effects: readonly Effect[], snapshot: ProposalSnapshot): Effect[] {
+  return effects.filter(
+    ({ kind, call, to, money }) =>
+      kind === "outflow" &&
+      call?.when === "now" &&
+      call.signature?.startsWith("transfer") === true &&
+      !isOwn(to, snapshot) &&
+      snapshot.assets[money?.token ?? NOBODY]?.backing !== undefined,
   );
-  const isOfDao = ({ money }: Effect): boolean => isOwn(money?.from ?? null, snapshot);
-  const redemptions = ofShares.filter((one) => isOfDao(one) && isRedemption(one));
-  const redeemed = larger(countVotes(redemptions, token, snapshot), -lostTokens);
-
-  // The simulation reads only the DAO's own balances.
-  const ofOthers = ofShares.filter(
-    (one) => !isOfDao(one) && !isRedemption(one) && !comesIn(one, snapshot) && isShare(one, snapshot),
-  );
-
-  const given = larger(gainedVotes + larger(0n, lostShares - redeemed), lostTokens + lostShares);
-  return given + countVotes(ofOthers, token, snapshot);
 }
 
-const isShare = ({ money }: Effect, { assets }: ProposalSnapshot): boolean =>
-  assets[money?.token ?? NOBODY]?.backing !== undefined;
+/** What the simulation has given to others: their new votes, and the shares that have left without being burned. */
+function countMoved(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
+  const { gainedVotes = 0n, balances = [], burned = [] } = snapshot.simulation ?? {};
+  const losses = [...Map.groupBy(balances, (one) => one.token)].map(([held, own]) => ({
+    held,
+    lost: sum(own.map(({ before, after }) => before - (after ?? 0n))),
+    redeemed: burned.find((one) => one.token === held)?.amount ?? 0n,
+  }));
+
+  const lostVotes = sum(losses.map(({ held, lost }) => countIn(lost, held, token, snapshot)));
+  const seen = sum(losses.map(({ held, lost, redeemed }) => toVotes(lost - redeemed, held, snapshot)));
+
+  // The simulation reads only the DAO's own balances.
+  const transfers = listShareTransfers(effects, snapshot);
+  const countTransfers = (isOfDao: boolean): bigint =>
+    countVotes(
+      transfers.filter(({ money }) => isOwn(money?.from ?? null, snapshot) === isOfDao),
+      token,
+      snapshot,
+    );
+
+  return larger(gainedVotes + larger(seen, countTransfers(true)), lostVotes) + countTransfers(false);
+}
 
 /** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */
 function countPromised(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {

@@ -1,7 +1,9 @@
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Question } from "../../pool/probes.ts";
+import { ETHER } from "../effects/called.ts";
 import { toAddress } from "../effects/observed.ts";
+import type { Simulation } from "../snapshot.ts";
 import { larger, sum } from "../tally.ts";
 import { decodeWord } from "./run.ts";
 import type { Run } from "./run.ts";
@@ -54,4 +56,25 @@ export async function readGainedVotes(
   // A token has either function, or both.
   const active = larger(sum(growth.slice(0, others.length)), sum(growth.slice(others.length)));
   return larger(active + idle, created - kept);
+}
+
+/** By how much the supply has fallen of each token that the DAO has lost. Shares that were burned were redeemed, not handed over. */
+export async function readBurned(
+  balances: Simulation["balances"],
+  run: Run,
+): Promise<NonNullable<Simulation["burned"]>> {
+  const lost = balances.filter(({ token, before, after }) => token !== ETHER && before > (after ?? 0n));
+  const tokens = [...new Set(lost.map(({ token }) => token))];
+  if (tokens.length === 0) return [];
+
+  const questions = tokens.map((token) => votingAbi.at(token).totalSupply());
+  const before = await run.before(questions);
+  const after = await run.after(questions);
+
+  return tokens.flatMap((token, i) => {
+    const old = decodeWord(before[i]) ?? 0n;
+    const amount = old - (decodeWord(after[i]) ?? old);
+
+    return amount > 0n ? { token, amount } : [];
+  });
 }

@@ -347,6 +347,49 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
       }
   });
 
+  it("come to the same sum whatever comes in beside them, and however a payment is funded", async () => {
+    const world = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, vault, source, thief, treasury, reviewer } = world;
+    const half = dao.percent(1);
+    const shares = half * SHARES_PER_ASSET;
+    await dao.token.connect(dao.whale).transfer(source, dao.percent(10));
+
+    const asTreasury = await ethers.getImpersonatedSigner(treasury);
+    await networkHelpers.setBalance(treasury, parseEther("1"));
+    await vault.connect(asTreasury).approve(source, 2n * shares);
+
+    const inflow = act(source, "withdraw(address,uint256)", dao.token.target, 3n * half);
+    const payment = act(dao.token, "transfer(address,uint256)", thief, half);
+    const ofTokens = {
+      "fetched and paid": [inflow, payment],
+      "redeemed and paid": [
+        act(vault, "redeem(uint256,address,address)", shares, treasury, treasury),
+        payment,
+      ],
+      "redeemed by an unknown function and paid": [
+        act(source, "unstake(address,uint256)", vault.target, shares),
+        payment,
+      ],
+      "paid by another contract": [
+        inflow,
+        act(source, "reward(address,address,uint256)", dao.token.target, thief, half),
+      ],
+    };
+    const ofShares = {
+      transferred: act(vault, "transfer(address,uint256)", thief, shares),
+      pulled: act(source, "pull(address,address,uint256)", vault.target, thief, shares),
+    };
+
+    for (const [tokensName, tokens] of Object.entries(ofTokens))
+      for (const [sharesName, action] of Object.entries(ofShares)) {
+        const { why, does } = await reviewer.reviewDraft([...tokens, action], TEXT);
+
+        expect([...why, ...does].join(" "), `tokens ${tokensName}, shares ${sharesName}`).to.contain(
+          "which is 50 % of the quorum",
+        );
+      }
+  });
+
   for (const getter of ["totalAssets", "totalSupply"] as const)
     it(`may all stand behind a few shares if the vault does not answer ${getter}`, async () => {
       const { vault, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
