@@ -146,8 +146,8 @@ const simulation = z.strictObject({
   rebuilt: z.array(rebuilt, { error: "must be a list of markets" }).optional(),
   /** Voting power that accounts outside the DAO have gained. */
   gainedVotes: amount.optional(),
-  /** By how much the supply of a token fell, of those that the treasury has lost. */
-  burned: z
+  /** What those accounts have gained of other tokens, which may stand for votes. */
+  gainedTokens: z
     .array(z.strictObject({ token: address, amount }), { error: "must be a list of tokens" })
     .optional(),
   /** Lending markets whose terms change and whose loans were not read. */

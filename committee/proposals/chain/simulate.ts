@@ -17,7 +17,7 @@ import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, Run, SimulatingReader } from "../simulation/run.ts";
 import { SLOTS, roleOf, powersOf, readBalances, readChanges, readGrants } from "../simulation/watch.ts";
 import type { Canceller } from "./canceller.ts";
-import { readBurned, readGainedVotes } from "../simulation/voting-power.ts";
+import { readGainedTokens, readGainedVotes } from "../simulation/voting-power.ts";
 import { mapInChunks } from "./votes.ts";
 
 export type { Payload } from "../simulation/run.ts";
@@ -230,7 +230,8 @@ async function simulate(
   );
   const grants = await readGrants(contracts, held, gainers, run);
   const gainedVotes = input.votesAt ? await readGainedVotes(input.votesAt, own, gainers, run) : 0n;
-  const burned = input.votesAt ? await readBurned(balances, run) : [];
+  const moved = [...balances.map(({ token }) => token), ...paid].filter((one) => one !== input.votesAt);
+  const gainedTokens = input.votesAt ? await readGainedTokens(moved, gainers, run) : [];
   const events = await readEvents(plain, own, at);
   const bookOf = async (pool: Hex) => (block === undefined ? null : readBook(pool, block, at.signal));
   const loans = await readLoans(markets, changes, run, bookOf);
@@ -243,7 +244,7 @@ async function simulate(
   return {
     ...outcome,
     balances,
-    ...filled({ changes: [...changes, ...grants], ...loans, created, rebuilt, burned }),
+    ...filled({ changes: [...changes, ...grants], ...loans, created, rebuilt, gainedTokens }),
     ...(gainedVotes > 0n && { gainedVotes }),
     ...(events && { events }),
   };

@@ -45,7 +45,7 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
 
   const said = countLeaving(token, here, snapshot) + countTokens(minted, snapshot) + sum(delegated);
-  const votes = larger(said, countMoved(token, here, snapshot) + countPromised(token, here, snapshot));
+  const votes = larger(said, countMoved(token, snapshot) + countPromised(token, here, snapshot));
   const severity = GRAVE * ramp(ratio(votes, quorum), ...HANDED_OVER);
   if (severity === 0 && delegated.length === 0) return [];
 
@@ -77,40 +77,15 @@ function countVotes(effects: readonly Effect[], token: Hex, snapshot: ProposalSn
   );
 }
 
-/** The calls' own transfers of shares to others. A redemption pays voting tokens, which the simulation shows as votes. */
-function listShareTransfers(effects: readonly Effect[], snapshot: ProposalSnapshot): Effect[] {
-  return effects.filter(
-    ({ kind, call, to, money }) =>
-      kind === "outflow" &&
-      call?.when === "now" &&
-      call.signature?.startsWith("transfer") === true &&
-      !isOwn(to, snapshot) &&
-      snapshot.assets[money?.token ?? NOBODY]?.backing !== undefined,
+/** What others gain in the simulation, in votes and in shares. It sees only some accounts, so the DAO's own loss is the least. */
+function countMoved(token: Hex, snapshot: ProposalSnapshot): bigint {
+  const { gainedVotes = 0n, gainedTokens = [], balances = [] } = snapshot.simulation ?? {};
+  const gained = gainedTokens.map(({ token: held, amount }) => toVotes(amount, held, snapshot));
+  const lost = [...Map.groupBy(balances, (one) => one.token)].map(([held, own]) =>
+    countIn(sum(own.map(({ before, after }) => before - (after ?? 0n))), held, token, snapshot),
   );
-}
 
-/** What the simulation has given to others: their new votes, and the shares that have left without being burned. */
-function countMoved(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const { gainedVotes = 0n, balances = [], burned = [] } = snapshot.simulation ?? {};
-  const losses = [...Map.groupBy(balances, (one) => one.token)].map(([held, own]) => ({
-    held,
-    lost: sum(own.map(({ before, after }) => before - (after ?? 0n))),
-    redeemed: burned.find((one) => one.token === held)?.amount ?? 0n,
-  }));
-
-  const lostVotes = sum(losses.map(({ held, lost }) => countIn(lost, held, token, snapshot)));
-  const seen = sum(losses.map(({ held, lost, redeemed }) => toVotes(lost - redeemed, held, snapshot)));
-
-  // The simulation reads only the DAO's own balances.
-  const transfers = listShareTransfers(effects, snapshot);
-  const countTransfers = (isOfDao: boolean): bigint =>
-    countVotes(
-      transfers.filter(({ money }) => isOwn(money?.from ?? null, snapshot) === isOfDao),
-      token,
-      snapshot,
-    );
-
-  return larger(gainedVotes + larger(seen, countTransfers(true)), lostVotes) + countTransfers(false);
+  return larger(gainedVotes + sum(gained), sum(lost));
 }
 
 /** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */

@@ -58,22 +58,32 @@ export async function readGainedVotes(
   return larger(active + idle, created - kept);
 }
 
-/** By how much the supply has fallen of each token that the DAO has lost. Shares that were burned were redeemed, not handed over. */
-export async function readBurned(
-  balances: Simulation["balances"],
+/** Tokens that are asked about. The DAO's own loss of any others still counts. */
+const MOST_TOKENS = 8;
+
+/**
+ * What others gain of tokens that may stand for votes, such as a vault's shares. New shares are left out, because the votes that
+ * were deposited for them have counted as the vault's gain.
+ */
+export async function readGainedTokens(
+  tokens: readonly Hex[],
+  gainers: readonly Hex[],
   run: Run,
-): Promise<NonNullable<Simulation["burned"]>> {
-  const lost = balances.filter(({ token, before, after }) => token !== ETHER && before > (after ?? 0n));
-  const tokens = [...new Set(lost.map(({ token }) => token))];
-  if (tokens.length === 0) return [];
+): Promise<NonNullable<Simulation["gainedTokens"]>> {
+  const asked = [...new Set(tokens)].filter((token) => token !== ETHER).slice(0, MOST_TOKENS);
+  if (asked.length === 0) return [];
 
-  const questions = tokens.map((token) => votingAbi.at(token).totalSupply());
-  const before = await run.before(questions);
-  const after = await run.after(questions);
+  const growth = await readGrowth(
+    asked.flatMap((token) => [
+      votingAbi.at(token).totalSupply(),
+      ...gainers.map((holder) => votingAbi.at(token).balanceOf(holder)),
+    ]),
+    run,
+  );
 
-  return tokens.flatMap((token, i) => {
-    const old = decodeWord(before[i]) ?? 0n;
-    const amount = old - (decodeWord(after[i]) ?? old);
+  return asked.flatMap((token) => {
+    const [created = 0n, ...gains] = growth.splice(0, 1 + gainers.length);
+    const amount = sum(gains) - created;
 
     return amount > 0n ? { token, amount } : [];
   });

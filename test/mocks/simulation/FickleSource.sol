@@ -19,6 +19,14 @@ contract FickleSource {
         vault.redeem(shares, msg.sender, msg.sender);
     }
 
+    function unstakeFor(IERC4626 vault, address to) external {
+        vault.redeem(vault.balanceOf(address(this)), to, address(this));
+    }
+
+    function sendERC20(IERC20 token, address to, uint256 amount) external {
+        SafeERC20.safeTransfer(token, to, amount);
+    }
+
     function reward(IERC20 token, address to, uint256 amount) external {
         SafeERC20.safeTransfer(token, to, amount);
     }

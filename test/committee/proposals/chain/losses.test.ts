@@ -375,7 +375,15 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
         act(source, "reward(address,address,uint256)", dao.token.target, thief, half),
       ],
     };
+    await vault.connect(asTreasury).transfer(source, shares);
     const ofShares = {
+      "paid by another contract": act(
+        source,
+        "sendERC20(address,address,uint256)",
+        vault.target,
+        thief,
+        shares,
+      ),
       transferred: act(vault, "transfer(address,uint256)", thief, shares),
       pulled: act(source, "pull(address,address,uint256)", vault.target, thief, shares),
     };
@@ -388,6 +396,28 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
           "which is 50 % of the quorum",
         );
       }
+  });
+
+  it("count once if another contract redeems them for a grantee, or if they are deposited for one", async () => {
+    const { dao, vault, source, thief, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    await dao.token.connect(dao.whale).transfer(treasury, dao.percent(10));
+    const shares = dao.percent(2) * SHARES_PER_ASSET;
+    const grants = [
+      [
+        act(vault, "transfer(address,uint256)", source.target, shares),
+        act(source, "unstakeFor(address,address)", vault.target, thief),
+      ],
+      [
+        act(dao.token, "approve(address,uint256)", vault.target, dao.percent(2)),
+        act(vault, "deposit(uint256,address)", dao.percent(2), thief),
+      ],
+    ];
+
+    for (const actions of grants) {
+      const { why, does } = await reviewer.reviewDraft(actions, TEXT);
+
+      expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+    }
   });
 
   for (const getter of ["totalAssets", "totalSupply"] as const)
