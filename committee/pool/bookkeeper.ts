@@ -4,8 +4,7 @@ import type { Hex } from "../lib/hex.ts";
 import { fromJson, toJson } from "../lib/json.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import type { Book, PoolDeps, Survey } from "./reader.ts";
-import { openNotes } from "./store.ts";
-import type { Notes } from "./store.ts";
+import { UnsearchedBlocks } from "./unsearched-blocks.ts";
 
 export interface BookReaderDeps<Pool, Account> extends Omit<PoolDeps, "config"> {
   readonly survey: (at: PinnedReader) => Promise<Survey<Pool, Account>>;
@@ -30,6 +29,12 @@ const SAMPLE = 20;
 /** Events by where they stand in which block, with the accounts that they name. */
 type Events = ReadonlyMap<string, { readonly block: bigint; readonly named: readonly Hex[] }>;
 
+/** What a search does with the accounts that it has found. */
+interface Readers<Pool, Account> {
+  readonly readAccounts: () => Promise<void>;
+  readonly readBook: () => Promise<Book<Pool, Account>>;
+}
+
 export const createBookReader = <Pool, Account>(
   deps: BookReaderDeps<Pool, Account>,
 ): BookReader<Pool, Account> => new Bookkeeper(deps);
@@ -42,13 +47,12 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
   #seen: Events = new Map();
   /** Debt of borrowers whom the search has not found, by asset: reading the others again would not change it. */
   #notFound: readonly bigint[] = [];
-  /** The oldest block that has been searched for borrowers. */
-  readonly #searched: Notes<bigint>;
+  readonly #unsearched: UnsearchedBlocks;
   #oldestLogs: bigint | undefined;
 
   constructor(deps: BookReaderDeps<Pool, Account>) {
     this.#deps = deps;
-    this.#searched = openNotes(deps.store, deps.pool, "first block");
+    this.#unsearched = new UnsearchedBlocks(deps.store, deps.pool, deps.fromBlock);
   }
 
   async read(block: Block, at: PinnedReader): Promise<Book<Pool, Account>> {
@@ -66,13 +70,14 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
       ? await this.#noteChanges(survey, earlier, later, at.signal)
       : new Map();
     const upTo = settledBefore(later);
+    const readAccounts = () => this.#readAccounts(survey, events, upTo);
     const readBook = async () => {
-      await this.#readAccounts(survey, events, upTo);
+      await readAccounts();
       const accounts = new Map(this.#accounts);
       return { pool: await survey.readPool(accounts), accounts, disagreeing: [] };
     };
     const { pool, accounts, isEarly } = isFirst
-      ? await this.#search(survey, readBook, upTo, at.signal)
+      ? await this.#search(survey, { readAccounts, readBook }, upTo, at.signal)
       : { ...(await readBook()), isEarly: false };
     this.#readTo = block.number;
     this.#seen = new Map([...events].filter(([, event]) => event.block <= block.number));
@@ -82,16 +87,25 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
       accounts,
       disagreeing: await this.#check(survey, pool, block),
       oldestLogs: this.#oldestLogs,
+      ...(this.#canSearchOn() && { canSearchOn: true }),
+      ...(this.#deps.search && { toExport: describeExport(survey, survey.unnamed(pool, accounts)) }),
     };
+  }
+
+  #canSearchOn(): boolean {
+    const { search } = this.#deps;
+    const isSearch = search !== undefined && search.isListOnly !== true;
+
+    return isSearch && this.#oldestLogs === undefined && this.#unsearched.count > 0;
   }
 
   /** Takes what is stored or listed. Gives the block at which the stored accounts hold; null if there are none. */
   async #resume(survey: Survey<Pool, Account>, block: Block, signal: AbortSignal): Promise<bigint | null> {
-    const { rpc, store, pool, fromBlock, search } = this.#deps;
+    const { rpc, store, pool, search } = this.#deps;
+    this.#skipTo(block);
+
     const [known, unread] = [store.borrowersOf(pool), this.#unread];
-    if (known === null) this.#searched.put(new Map([[pool, block.number + 1n]]));
-    // Earlier versions searched from the first block on, and some kept no note of it.
-    else if (!this.#searched.all.has(pool)) this.#searched.put(new Map([[pool, fromBlock]]));
+    if (known === null) this.#unsearched.beginAt(block.number);
     for (const one of search?.listed ?? []) if (known?.accounts.has(one) !== true) unread.add(one);
     for (const [borrower, json] of known?.accounts ?? []) {
       if (json === null) unread.add(borrower);
@@ -113,53 +127,78 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
     return null;
   }
 
+  /** Catching up with every event since the last run would take the longer the older that run is. */
+  #skipTo({ number }: Block): void {
+    const { store, pool, search } = this.#deps;
+    if (search?.mostBlocksBehind === undefined) return;
+
+    const upTo = store.borrowersOf(pool)?.upTo ?? number;
+    const settled = settledBefore(number);
+    if (settled - upTo <= search.mostBlocksBehind) return;
+
+    store.forgetAccounts(pool);
+    this.#unsearched.skip([upTo + 1n, settled]);
+    store.saveBorrowers(pool, new Map(), settled);
+  }
+
   /** Searches older and older blocks for borrowers, until their debt adds up to the pool's. `isEarly`: it ended before the last block. */
   async #search(
     survey: Survey<Pool, Account>,
-    readBook: () => Promise<Book<Pool, Account>>,
+    { readAccounts, readBook }: Readers<Pool, Account>,
     upTo: bigint,
     signal: AbortSignal,
   ) {
-    const { rpc, store, pool, fromBlock, search, isEnough, onProgress } = this.#deps;
+    const { store, pool, search, isEnough, onProgress } = this.#deps;
     const isCovered = (book: Book<Pool, Account>) =>
       survey.unnamed(book.pool, book.accounts).every((debt) => debt === 0n) || isEnough?.(book) === true;
     let book = await readBook();
     if (isCovered(book)) return { ...book, isEarly: true };
+
     const known = new Set(store.borrowersOf(pool)?.accounts.keys());
-    let oldest = this.#searched.all.get(pool) ?? fromBlock;
-    const older = readStretchesBack(rpc, survey.borrowing, fromBlock, oldest - 1n, signal);
-    for (let [stretches, nextLook] = [1, 1]; oldest > fromBlock; stretches++) {
-      if (search?.goesOn(Number(oldest - fromBlock)) === false)
-        return { ...(this.#unread.size > 0 ? await readBook() : book), isEarly: true };
-      const next = await older.next().catch((error: unknown) => this.#endAt(oldest, error, survey, signal));
+    const older = this.#readUnsearched(survey, signal);
+    let inBook = known.size;
+    const updateBook = async () => (known.size > inBook ? readBook() : book);
+
+    for (let [stretches, nextLook] = [1, 1]; this.#unsearched.count > 0; stretches++) {
+      if (search?.goesOn(this.#unsearched.count) === false) return { ...(await updateBook()), isEarly: true };
+
+      const next = await older.next().catch((error: unknown) => this.#endSearch(error, survey, signal));
       if (next === null || next.done === true) break;
+
       const fresh = next.value.logs.flatMap(survey.namedIn).filter((one) => !known.has(one));
       for (const one of fresh) for (const set of [known, this.#unread]) set.add(one);
       store.saveBorrowers(pool, toBeRead(fresh), upTo);
-      oldest = next.value.from;
-      this.#searched.put(new Map([[pool, oldest]]));
+      this.#unsearched.noteSearched(next.value.from);
       onProgress({
         borrowers: known.size,
-        blocksLeft: Number(oldest - fromBlock),
+        blocksLeft: this.#unsearched.count,
         accountsLeft: this.#unread.size,
       });
-      // Reading a few accounts after every stretch would triple the requests.
-      if (this.#unread.size < (stretches < nextLook ? ACCOUNTS_AT_ONCE : 1)) continue;
-      [book, nextLook] = [await readBook(), stretches * 1.2];
+
+      if (this.#unread.size >= ACCOUNTS_AT_ONCE) await readAccounts();
+
+      // A look at the whole book grows with it, so looks get rarer.
+      if (stretches < nextLook || known.size === inBook) continue;
+      book = await readBook();
+      inBook = known.size;
+      nextLook = stretches * 1.2;
       if (isCovered(book)) return { ...book, isEarly: true };
     }
-    if (this.#unread.size > 0) book = await readBook();
+
+    book = await updateBook();
     return { ...book, isEarly: isCovered(book) };
   }
 
+  async *#readUnsearched({ borrowing }: Survey<Pool, Account>, signal: AbortSignal) {
+    for (const [from, to] of this.#unsearched.ranges)
+      yield* readStretchesBack(this.#deps.rpc, borrowing, from, to, signal);
+  }
+
   /** A refusal ends the search only where the endpoints still give the block after it: else they fail, and have not pruned. */
-  async #endAt(
-    oldest: bigint,
-    error: unknown,
-    survey: Survey<Pool, Account>,
-    signal: AbortSignal,
-  ): Promise<null> {
+  async #endSearch(error: unknown, survey: Survey<Pool, Account>, signal: AbortSignal): Promise<null> {
     if (!isRefused(error)) throw error;
+
+    const oldest = (this.#unsearched.ranges[0]?.[1] ?? 0n) + 1n;
     await readAllLogs(this.#deps.rpc, survey.borrowing, oldest, oldest, signal);
     this.#oldestLogs = oldest;
     return null;
@@ -254,6 +293,18 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
 }
 
 export { settledBefore };
+
+/** @param missing The debt of each asset whose borrowers were not found. */
+function describeExport<Pool, Account>(
+  { debtTokens, borrowing }: Survey<Pool, Account>,
+  missing: readonly bigint[],
+): string {
+  const isMissing = (_: string, place: number): boolean => (missing[place] ?? 0n) > 0n;
+
+  return debtTokens === undefined
+    ? `the transactions of ${[borrowing.address].flat().filter(isMissing).join(", ")}`
+    : `the holders of the debt tokens ${debtTokens.filter(isMissing).join(", ")}`;
+}
 
 const least = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 

@@ -16,6 +16,10 @@ export interface Book<Pool, Account> {
   readonly disagreeing: readonly Hex[];
   /** The oldest block whose logs the endpoints have, if the search for borrowers had to end there. */
   readonly oldestLogs?: bigint | undefined;
+  /** For a command: set if its search has ended before the last block that the endpoints have. */
+  readonly canSearchOn?: true;
+  /** For a command: what a block explorer can export to name the missing borrowers, in words. */
+  readonly toExport?: string;
 }
 
 /** An asset with the price of `unit` of it, in USD with eight decimals. The price is 0 where the pool has none. */
@@ -62,6 +66,8 @@ export interface Search {
   readonly isListOnly?: boolean;
   /** Asked before each request for older events. A later reading goes on where this one stopped. */
   readonly goesOn: (blocksLeft: number) => boolean;
+  /** If what is stored is older, every stored account is read again, and the blocks since are left to the search. */
+  readonly mostBlocksBehind?: number;
   /** What the user can do about borrowers that were not found. */
   readonly wayOut: string;
 }
@@ -78,6 +84,8 @@ export interface Survey<Pool, Account> {
   readonly borrowing: LogQuery;
   /** Those and all others that change what an account's health is made of. */
   readonly changing: LogQuery;
+  /** Where debts are tokens: the token of each asset, in the order of `unnamed`. */
+  readonly debtTokens?: readonly Hex[];
   /** Accounts that an event names; some are none, and owe nothing. */
   readonly namedIn: (log: RawLog) => readonly Hex[];
   /** What an account holds and owes; null for one without debt. */

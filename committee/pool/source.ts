@@ -88,7 +88,7 @@ export function followSource<Pool, Account>(
       if (missingUsd === 0) return { ...book, assets, loans, totalDebtUsd, doubts };
       const disagreeing = [...new Set([...book.disagreeing, id])];
       const debt = `${dollars(missingUsd)} of the ${dollars(book.totalDebtUsd)} owed to ${id}`;
-      doubts.push(doubtOfTotal(debt, found.oldestLogs, deps.search?.wayOut));
+      doubts.push(doubtOfTotal(debt, found, deps.search?.wayOut));
       return { ...book, assets, loans, totalDebtUsd, disagreeing, doubts };
     },
   };
@@ -100,7 +100,11 @@ function missingIn({ loans, totalDebtUsd }: ValuedBook): number {
   return usd > Math.max(DUST_USD, DUST_SHARE * totalDebtUsd) ? usd : 0;
 }
 
-function doubtOfTotal(debt: string, oldestLogs: bigint | undefined, wayOut: string | undefined): string {
+function doubtOfTotal(
+  debt: string,
+  { oldestLogs, canSearchOn, toExport }: Book<unknown, unknown>,
+  wayOut: string | undefined,
+): string {
   const [cause, way] =
     oldestLogs === undefined
       ? ["", 'if that lasts, set "fromBlock" to a block before the first loan']
@@ -108,7 +112,10 @@ function doubtOfTotal(debt: string, oldestLogs: bigint | undefined, wayOut: stri
           `, and the endpoint has no logs before block ${oldestLogs}`,
           "add an endpoint that has, and restart the node",
         ];
-  return `The borrowers of ${debt} were not found${cause}: ${wayOut ?? way}.`;
+  const again = canSearchOn ? "run this again to search on, or " : "";
+  const ofExplorer = toExport === undefined ? "" : ` A block explorer can export ${toExport}.`;
+
+  return `The borrowers of ${debt} were not found${cause}: ${again}${wayOut ?? way}.${ofExplorer}`;
 }
 
 function doubtsOfPrices({ assets, loans }: Loans, assumed: ReadonlyMap<Hex, bigint>, now: Block): string[] {

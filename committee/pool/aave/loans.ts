@@ -74,6 +74,7 @@ export async function surveyAave(pool: Hex, at: PinnedReader): Promise<Survey<Aa
       address: [pool, ...listed.flatMap(({ supplied, owed }) => [supplied, owed])],
       topics: [CHANGES],
     },
+    debtTokens: tokens.map(({ owed }) => owed),
     namedIn: indexedIn,
     readAccount,
     readPool: async (accounts) => {

@@ -33,6 +33,9 @@ const DEBTS_AT_ONCE = 250;
 /** The pool's own check of an account in more markets costs so much gas that it gets a request of its own. */
 const FEW_MARKETS = 8;
 
+/** What has been read at one block, by market and borrower. Debts of the minted stablecoin stand under the pool. */
+type KnownDebts = Map<Hex, Map<Hex, bigint>>;
+
 export const openCompoundV2: OpenPool = (deps) => {
   const { pool } = deps.config;
 
@@ -52,13 +55,14 @@ async function surveyPool(pool: Hex, at: PinnedReader): Promise<Survey<Pool, Acc
   if (comptroller === null) throw silence(comptrollerAbi.at(pool).getAllMarkets());
 
   const markets = comptroller.markets.map(({ address }) => address);
+  const known: KnownDebts = new Map();
 
   return {
     borrowing: { address: markets, topics: [[BORROW]] },
     changing: { address: [pool, ...markets], topics: [[BORROW, ...CHANGES]] },
     namedIn: listAccountsIn,
     readAccount: (account) => readAccount(pool, comptroller, account, at),
-    readPool: (accounts) => readPool(pool, comptroller, accounts, at),
+    readPool: (accounts) => readPool(pool, comptroller, accounts, known, at),
     agrees: (state, user, account) => checkAccount(pool, state, user, account, at),
     unnamed: (state) => state.markets.map(findUnnamedDebt),
   };
@@ -108,6 +112,7 @@ async function readPool(
   pool: Hex,
   { oracle, markets, venus }: Comptroller,
   accounts: ReadonlyMap<Hex, Account>,
+  known: KnownDebts,
   at: PinnedReader,
 ): Promise<Pool> {
   const comptroller = comptrollerAbi.at(pool);
@@ -119,7 +124,7 @@ async function readPool(
 
   const readMarket = async (market: Market): Promise<LentMarket> => {
     const [lent, isForced] = await Promise.all([
-      readLending(pool, oracle, market, listBorrowers(market), at),
+      readLending(pool, oracle, market, listBorrowers(market), known, at),
       venus !== null && readView(venusAbi.at(pool).isForcedLiquidationEnabled(market.address), at),
     ]);
 
@@ -129,7 +134,7 @@ async function readPool(
   const [closeFactor, incentive, minted, lent, eModes] = await Promise.all([
     readView(comptroller.closeFactorMantissa(), at),
     venus === "core" ? WAD : readView(comptroller.liquidationIncentiveMantissa(), at),
-    readMinted(pool, venus === "core", [...accounts.keys()], at),
+    readMinted(pool, venus === "core", [...accounts.keys()], known, at),
     Promise.all(markets.map(readMarket)),
     readEModes(pool, markets, [...accounts.values()], at),
   ]);
@@ -166,6 +171,7 @@ async function readLending(
   oracle: Hex,
   market: Market,
   borrowers: readonly Hex[],
+  known: KnownDebts,
   at: PinnedReader,
 ): Promise<LentMarket> {
   const shares = marketAbi.at(market.address);
@@ -177,7 +183,7 @@ async function readLending(
     ),
     readOptionalView(shares.protocolSeizeShareMantissa(), at),
     askOracle(oracleAbi.at(oracle).getUnderlyingPrice(market.address), at),
-    readDebts(market.address, borrowers, at),
+    readOnce(known, market.address, borrowers, (unread) => readDebts(market.address, unread, at)),
   ]);
 
   if (borrows.is !== "answer" || index.is !== "answer")
@@ -194,6 +200,21 @@ async function readLending(
     seizeShare: seizeShare ?? 0n,
     isStuck: accrual.is === "revert" || rate.is !== "answer",
   };
+}
+
+/** A search looks at the book many times at one block, and must not read a debt again each time. */
+async function readOnce(
+  known: KnownDebts,
+  market: Hex,
+  borrowers: readonly Hex[],
+  read: (unread: readonly Hex[]) => Promise<Debts>,
+): Promise<Debts> {
+  const debts = known.get(market) ?? new Map<Hex, bigint>();
+  known.set(market, debts);
+
+  for (const [user, debt] of await read(borrowers.filter((one) => !debts.has(one)))) debts.set(user, debt);
+
+  return new Map(borrowers.map((user) => [user, debts.get(user) as bigint]));
 }
 
 /** A market shows no debt before interest, so every reading asks for every debt. */
@@ -221,6 +242,7 @@ async function readMinted(
   pool: Hex,
   hasInterest: boolean,
   users: readonly Hex[],
+  known: KnownDebts,
   at: PinnedReader,
 ): Promise<Pool["minted"]> {
   const controller = await addressAt(venusAbi.at(pool).vaiController(), at);
@@ -228,12 +250,16 @@ async function readMinted(
 
   const asset = (await addressAt(venusAbi.at(controller).getVAIAddress(), at)) ?? controller;
   const askDebt = hasInterest ? venusAbi.at(controller).getVAIRepayAmount : venusAbi.at(pool).mintedVAIs;
-  const debts = await readViews(
-    users.map((user) => askDebt(user)),
-    at,
-  );
+  const read = async (unread: readonly Hex[]): Promise<Debts> => {
+    const debts = await readViews(
+      unread.map((user) => askDebt(user)),
+      at,
+    );
 
-  return { asset, debts: new Map(users.map((user, place) => [user, debts[place] as bigint])) };
+    return new Map(unread.map((user, place) => [user, debts[place] as bigint]));
+  };
+
+  return { asset, debts: await readOnce(known, pool, users, read) };
 }
 
 async function checkAccount(

@@ -18,6 +18,7 @@ import { blueAbi, marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readVault } from "./vault.ts";
 import type { Vault } from "./vault.ts";
 import { readShares } from "./share.ts";
+import { shareSearch } from "./shared-search.ts";
 
 const WAD = 10n ** 18n;
 
@@ -48,11 +49,13 @@ interface Position {
 export const openVault: OpenPool = (deps) => {
   const { config, rpc } = deps;
   const readers = new Map<Hex, SourceReader>();
+  const shared = shareSearch(deps);
+  let searched: readonly Hex[] = [];
   const follow = (morpho: Hex, token: Hex, id: Hex): SourceReader => {
     const survey = (at: PinnedReader) =>
-      Promise.resolve(surveyMarket(morpho, id, () => readLent(token, config, at), at));
+      Promise.resolve(surveyMarket(morpho, id, searched, () => readLent(token, config, at), at));
     const value = (book: Book<Market, Position>, priceOf: PriceOf) => toPoolBook(id, book, priceOf);
-    return followSource({ id, contract: morpho, survey, value }, deps);
+    return followSource({ id, contract: morpho, survey, value }, shared.deps);
   };
   return {
     async readBorrower(borrower, at) {
@@ -69,12 +72,21 @@ export const openVault: OpenPool = (deps) => {
       const past = new Past(rpc, block, at);
       const markets: SharedBook[] = [];
       // A node follows a market in which the vault has nothing too, so that no search holds up the round in which it lends there.
-      for (const [i, { id }] of vault.markets.entries()) {
-        if (deps.search !== undefined && shares[i] === 0) continue;
-        const reader = readers.get(id) ?? follow(morpho, token, id);
-        readers.set(id, reader);
-        markets.push({ ...(await reader.read(block, at, past)), share: shares[i] ?? 0 });
+      const followed = vault.markets
+        .map(({ id }, place) => ({ id, share: shares[place] ?? 0 }))
+        .filter(({ share }) => deps.search === undefined || share !== 0);
+      searched = followed.map(({ id }) => id);
+
+      try {
+        for (const { id, share } of followed) {
+          const reader = readers.get(id) ?? follow(morpho, token, id);
+          readers.set(id, reader);
+          markets.push({ ...(await reader.read(block, at, past)), share });
+        }
+      } finally {
+        shared.forget();
       }
+
       const [first] = markets.toSorted((a, b) => b.share - a.share);
       return joinMarkets(first?.assets[0] ?? (await readLent(token, config, at)), markets, vault);
     },
@@ -145,14 +157,17 @@ const CHANGES = ["Borrow", "Liquidate", "Repay", "SupplyCollateral", "WithdrawCo
 function surveyMarket(
   morpho: Hex,
   id: Hex,
+  searched: readonly Hex[],
   readLoan: () => Promise<Priced>,
   at: PinnedReader,
 ): Survey<Market, Position> {
   const blue = blueAbi.at(morpho);
+  const ids = searched.includes(id) ? searched : [id];
   return {
-    borrowing: { address: morpho, topics: [topicOf(blueAbi, "Borrow"), id] },
-    changing: { address: morpho, topics: [CHANGES, id] },
-    namedIn: ({ topics }: RawLog) => topics.slice(2).map((word) => lowerHex(`0x${word.slice(-40)}`)),
+    borrowing: { address: morpho, topics: [topicOf(blueAbi, "Borrow"), ids] },
+    changing: { address: morpho, topics: [CHANGES, ids] },
+    namedIn: ({ topics: [, market, ...accounts] }: RawLog) =>
+      market === id ? accounts.map((word) => lowerHex(`0x${word.slice(-40)}`)) : [],
     readAccount: async (user) => {
       const { owedShares: shares, collateral } = await readView(blue.position(id, user), at);
       return shares === 0n ? null : { collateral, shares };
