@@ -67,6 +67,20 @@ function listSeenRanges({ id, trained }: ForecastManifest): { from: number; to: 
   return ranges.map(({ from, to }) => ({ from: from - EMBARGO_S, to: to + EMBARGO_S }));
 }
 
+/** Prices may be long enough, and still lack too many hours in between. */
+function describeGaps(closes: HourlyCloses["closes"]): string {
+  const gaps = [...closes].flatMap(([symbol, own]) => {
+    const between = own.slice(own.findIndex(Boolean), own.findLastIndex(Boolean));
+    const missing = between.filter((close) => close === null).length;
+
+    return missing === 0
+      ? []
+      : ` ${symbol} has gaps: ${missing} of its ${between.length + 1} hours have no price.`;
+  });
+
+  return gaps.join("");
+}
+
 /** Leaves out the training dates of all these models, because a rival that has seen the answers is no fair one either. */
 export function chooseHours(
   prices: HourlyCloses,
@@ -90,7 +104,7 @@ export function chooseHours(
   const usable = findRows(assets, JUDGED_EVERY_HOURS);
   if (usable.rows.length === 0)
     refuse(
-      `No verdict: no chosen hour of ${request.prices} has 41 days of hourly prices before it, and a full day after it. Add prices, or widen --from and --to.`,
+      `No verdict: no chosen hour of ${request.prices} has 41 days of hourly prices before it, and a full day after it.${describeGaps(closes)} Add prices, or widen --from and --to.`,
     );
 
   const seen = manifests.flatMap(listSeenRanges);

@@ -15,6 +15,9 @@ const LAYOUT = /^uniswap_/;
 const OTHER_STEP =
   /[-_ ](\d+(s|m|min|d|w|mo)|([2-9]|1\d)h|d|day|daily|minute)(?=[-_.])|^[a-z0-9]+_(1|5|15|30|240|720|1440)\./i;
 
+/** With this in its name, another length is that of the whole file: `eth_usd_90d_1h.csv`. */
+const HOURLY = /[-_ ](1h|60m|60min|hourly)(?=[-_.])/i;
+
 /** A file that an exchange or a data site gave for one market. */
 interface Export {
   readonly path: string;
@@ -31,12 +34,24 @@ export function findExports(
   notices: string[],
 ): Export[] {
   const names = readdirSync(folder)
-    .filter((name) => CSV.test(name) && !LAYOUT.test(name) && !OTHER_STEP.test(name))
+    .filter((name) => CSV.test(name) && !LAYOUT.test(name) && (HOURLY.test(name) || !OTHER_STEP.test(name)))
     .sort();
-  const assets = wanted ?? [...new Set(names.flatMap((name) => assetOfFile(name) ?? []))];
+  const hasFile = (asset: string): boolean => names.some((name) => marketOf(asset).test(name));
+  const findStandIn = (coin: string): string | undefined =>
+    hasFile(coin) ? undefined : [...STAND_INS].find(([token, its]) => its === coin && hasFile(token))?.[0];
+
+  const own = names.flatMap((name) => assetOfFile(name) ?? []);
+  const toServed = (asset: string): string => {
+    const coin = STAND_INS.get(asset);
+    return coin !== undefined && findStandIn(coin) === asset ? coin : asset;
+  };
+  const assets = wanted ?? [...new Set(own.map(toServed))];
 
   return assets.flatMap((asset) => {
-    const market = marketOf(asset);
+    const standIn = findStandIn(asset);
+    if (standIn !== undefined) notices.push(`${standIn} in ${folder} is read as ${asset}.`);
+
+    const market = marketOf(standIn ?? asset);
     const dollarOf = (name: string): string | undefined => market.exec(name)?.[2]?.toUpperCase();
     const chosen = DOLLARS.find((dollar) => names.some((name) => dollarOf(name) === dollar)) ?? "";
 

@@ -1,7 +1,8 @@
+import { aggregatorAbi } from "../../chain/feeds/feed.ts";
 import { NOBODY } from "../../chain/logs.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { addressAt, gaugeOf, unitOf } from "../gauge.ts";
+import { addressAt, answerAt, gaugeOf, unitOf } from "../gauge.ts";
 import type { Gauge } from "../gauge.ts";
 import { FREE_CALLS } from "../liquidators.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
@@ -32,6 +33,17 @@ export const morpho: Protocol = {
   controls: morphoControls,
 };
 
+/** One market may count the lent asset in ether, and another in dollars. */
+async function chooseLentFeed(quotes: readonly (Hex | null)[], at: PinnedReader): Promise<Hex | null> {
+  const feeds = [...new Set(quotes.filter((one) => one !== null))];
+  if (feeds.length < 2) return feeds[0] ?? null;
+
+  const descriptions = await Promise.all(
+    feeds.map((one) => answerAt(aggregatorAbi.at(one).description(), at)),
+  );
+  return feeds.find((_, place) => /\/\s*USD$/i.test(descriptions[place] ?? "")) ?? feeds[0] ?? null;
+}
+
 /** A MetaMorpho vault lists every market that has a cap. */
 const ALL_LISTED = { collaterals: [], markets: [], problems: [] };
 
@@ -59,7 +71,7 @@ async function list(vault: Hex, at: PinnedReader, named: readonly Hex[]): Promis
   const [listed, lentFeeds] = await Promise.all([Promise.all(collaterals), Promise.all(quotes)]);
   return {
     lent,
-    lentFeed: lentFeeds.find((one) => one !== null) ?? null,
+    lentFeed: await chooseLentFeed(lentFeeds, at),
     assets: [{ asset: lent, feed: null, price: { calls: [], read: () => 1 } }, ...listed],
     title: version === 1 ? "MetaMorpho vault" : "Morpho Vault V2",
     problems: [

@@ -1,4 +1,6 @@
 import type { ScoreRange } from "../../../committee/jobs/deleverager/terms.ts";
+import { percent } from "../../../committee/lib/words.ts";
+import { several } from "../../report/words.ts";
 import type { RungParameters } from "../../deploy/schemas/policies.ts";
 import { scoreReachedIn } from "./bands.ts";
 import type { ScoreHistory } from "./bands.ts";
@@ -30,4 +32,26 @@ export function draftedRungLevelsOf(scores: ScoreHistory): RungLevels {
   const { enterBps, exitBps } = rungLevelsOf(scores);
   const median = Math.max(scoreReachedIn(scores, 0.5), 1) / FULL_BPS;
   return { enterBps: Math.max(enterBps, Math.round(FULL_BPS * median ** LEAST_RUNG_POWER)), exitBps };
+}
+
+/** Gives the lower level that the scores alone suggest, and how often each would have been reached. */
+export function describeRung(scores: ScoreHistory): string {
+  const describe = ({ enterBps, exitBps }: RungLevels): string => {
+    let times = 0;
+    let isEntered = false;
+
+    for (const { scoreBps } of scores.hours) {
+      if (!isEntered && scoreBps >= enterBps) times += 1;
+      isEntered = scoreBps >= (isEntered ? exitBps : enterBps);
+    }
+
+    return `${percent(enterBps)}, which the score reached ${several(times, "time")}`;
+  };
+
+  const drafted = draftedRungLevelsOf(scores);
+  const lower = rungLevelsOf(scores);
+  const days = several(Math.floor(scores.days), "day");
+  const alternative = lower.enterBps < drafted.enterBps ? ` A lower choice is ${describe(lower)}.` : "";
+
+  return `"Borrowing off" begins at ${describe(drafted)} in ${days}.${alternative} Only the DAO lifts it.`;
 }

@@ -36,7 +36,8 @@ export const LEAST_BUFFER_BPS = 1_00;
 export const hasBuffer = ({ ltvBps, liquidationThresholdBps }: Ratios): boolean =>
   ltvBps * 10_000 <= liquidationThresholdBps * (10_000 - LEAST_BUFFER_BPS);
 
-const backsLoans = ({ thresholdBps, eModes }: Reserve): boolean => thresholdBps > 0 || eModes.length > 0;
+export const backsLoans = ({ thresholdBps, eModes }: Reserve): boolean =>
+  thresholdBps > 0 || eModes.length > 0;
 
 /** A choice for each reserve, in the market's order. */
 export function choose(

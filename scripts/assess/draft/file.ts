@@ -8,7 +8,7 @@ import { parametersSchema, readParameterFile } from "../../deploy/parameters.ts"
 import { guardianSchema, stewardSchema } from "../../deploy/schemas/policies.ts";
 import type { GuardianParameters, StewardParameters } from "../../deploy/schemas/policies.ts";
 import { linkBehind } from "../../live-pool/oracles.ts";
-import { draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
+import { describeRung, draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
 import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";
@@ -86,7 +86,9 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
   );
   const pool = { lossBps: POOL_LOSS_BPS, allCollateral: true };
   return {
-    notes: section(({ role, why }) => `${role}. ${why}`),
+    notes: section(
+      (one) => `${one.role}. ${one.why}${one === main && one.scores ? ` ${describeRung(one.scores)}` : ""}`,
+    ),
     chainId: decided.chainId,
     ...market.describe(choices.filter(isIn).map(({ reserve }) => reserve)),
     committee: {

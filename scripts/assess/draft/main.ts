@@ -5,7 +5,7 @@ import { modelFolder, modelNames } from "../../../committee/scoring/inference/ma
 import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { trueOf } from "../../../committee/lib/words.ts";
+import { percent, trueOf } from "../../../committee/lib/words.ts";
 import { readMember } from "../../../committee/commands/keys.ts";
 import { PANEL_FEEDS } from "../../../committee/commands/setup.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
@@ -17,7 +17,7 @@ import { sourcesOf } from "../../live-pool/tripwires.ts";
 import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../../live-pool/errors.ts";
 import { listed, several } from "../../report/words.ts";
-import { choose } from "./choices.ts";
+import { backsLoans, choose } from "./choices.ts";
 import type { Choice } from "./choices.ts";
 import { findSecondPrices } from "./reference-prices.ts";
 import { fileOf } from "./file.ts";
@@ -41,11 +41,11 @@ export async function draft(file: string, options: AssessOptions) {
   const members = membersOf(options.members);
   const chain = await openChain(options.rpc ?? "", options.multicall);
   try {
-    const { choices, decided } = await decide(chain, members, options);
+    const { choices, decided, notices } = await decide(chain, members, options);
     const json = await fileOf(choices, decided);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, `${JSON.stringify(json, null, 2)}\n`, { flag: "wx" });
-    return { choices, text: inWords(file, choices, decided, options) };
+    return { choices, text: [...notices, inWords(file, choices, decided, options)].join("\n") };
   } finally {
     chain.rpc.close();
   }
@@ -99,14 +99,16 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
   const models = await Promise.all(names.map((name) => loadModel(modelFolder(name))));
   try {
     const hour = Number(block.timestamp) - (Number(block.timestamp) % HOUR_S);
-    const prices = await readPrices(reserves, models, { chainId, hour, at, options });
+    const notices: string[] = [];
+    const tell = (notice: string): void => void notices.push(notice);
+    const prices = await readPrices(reserves, models, { chainId, hour, at, options, tell });
     const choices = choose(prices, models, decided.withPool);
     if (choices.every(({ role }) => role === "left out"))
       throw new AssessError(
         `No reserve of ${address} can be guarded. ${choices[0]?.why ?? "It lists none."}`,
       );
     requireLentFeed(choices, decided);
-    return { choices, decided };
+    return { choices, decided, notices };
   } finally {
     await Promise.all(models.map((model) => model.close()));
   }
@@ -168,6 +170,21 @@ function secondsInWords(choices: readonly Choice[], { seconds }: Decided): reado
   ]);
 }
 
+/** By the value that the pool holds. A reserve without a price has an unknown share. */
+function describeCoverage(choices: readonly Choice[]): string {
+  const collaterals = choices.filter(({ reserve }) => backsLoans(reserve));
+  const leftOut = collaterals.filter(({ role }) => role === "left out");
+  if (leftOut.length === 0) return "It leaves out no collateral.";
+
+  const sumUsd = (some: readonly Choice[]): number =>
+    some.reduce((sum, { reserve }) => sum + reserve.supplied * reserve.priceUsd, 0);
+  const part = sumUsd(leftOut) / sumUsd(collaterals);
+  const isKnown = part >= 0 && leftOut.every(({ reserve }) => reserve.priceUsd > 0 || reserve.supplied === 0);
+  const names = listed(leftOut.map(({ reserve }) => reserve.name));
+
+  return `It leaves out ${isKnown ? percent(Math.ceil(10_000 * part)) : "an unknown share"} of the collateral's value: ${names}.`;
+}
+
 function inWords(file: string, choices: readonly Choice[], decided: Decided, options: AssessOptions): string {
   const width = Math.max(...choices.map(({ reserve }) => reserve.name.length));
   const roles = ["steered", "guarded", "left out"] as const;
@@ -186,6 +203,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
     ),
     "",
     `${file} guards ${steered.length + guarded.length} of ${several(choices.length, "reserve")}, and steers ${steered.length} of them.`,
+    describeCoverage(choices),
     main === undefined
       ? `No fall's score stops new loans: ${whyUnstopped}.`
       : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops ${stopped}.`,

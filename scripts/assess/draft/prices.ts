@@ -1,6 +1,7 @@
 import { WARMUP_HOURS, MAX_SPAN_HOURS } from "../../../committee/scoring/features/engine.ts";
 import type { Model } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
 import type { PinnedReader } from "../../../committee/chain/chain-reader.ts";
 import { seePeg } from "../../../committee/scoring/scores/peg.ts";
 import { DOLLAR } from "../../../committee/scoring/scores/pool/types.ts";
@@ -13,7 +14,8 @@ import { coinOf } from "../../live-pool/oracles.ts";
 import type { Leg } from "../../live-pool/oracles.ts";
 import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../../live-pool/errors.ts";
-import { seriesOf } from "../../market-data/symbols.ts";
+import { familyOf, seriesOf } from "../../market-data/symbols.ts";
+import { takeOutBadTicks } from "./bad-ticks.ts";
 import { forecastHistory, risksOf, scoresOf } from "./levels.ts";
 import type { Forecasts, History } from "./levels.ts";
 import type { Reserve } from "../../protocols/draft.ts";
@@ -34,6 +36,8 @@ interface Sources {
   readonly hour: number;
   readonly at: PinnedReader;
   readonly options: Pick<AssessOptions, "feed" | "data">;
+  /** Hears of each series that had bad ticks. */
+  readonly tell?: (notice: string) => void;
 }
 
 /** The feed in USD that a reserve's price moves with: one that `--feed` names, else the one behind the pool's oracle. */
@@ -49,21 +53,58 @@ function legOf({ name, oracle }: Reserve, named: AssessOptions["feed"]): Leg | s
   return leg ?? `its oracle reads no feed of ${coin} in USD (${way})`;
 }
 
+/** A claim on ether or bitcoin is worth about as much. Outside these multiples, its name misleads. */
+const LEAST_MULTIPLE = 0.8;
+const MOST_MULTIPLE = 2;
+
+/** The models' feed of the coin that a wrapped or staked asset stands for. */
+function findBaseLeg({ symbol, priceUsd }: Reserve, { panel, closes }: History): Leg | undefined {
+  const base = familyOf(symbol)?.follows ?? "";
+  const feed = panel[MARKET_ASSETS.indexOf(base)] as Hex | undefined;
+  if (feed === undefined) return undefined;
+
+  const multiple = priceUsd / (closes.get(feed)?.findLast((close) => close !== null) ?? NaN);
+  return multiple >= LEAST_MULTIPLE && multiple <= MOST_MULTIPLE ? { feed, base, quote: "USD" } : undefined;
+}
+
 /** Reads the history of each reserve's feed, and lets the models forecast it. */
 export async function readPrices(
   reserves: readonly Reserve[],
   models: readonly Model[],
   sources: Sources,
 ): Promise<ReadonlyMap<Reserve, Price>> {
-  const legs = new Map(reserves.map((reserve) => [reserve, legOf(reserve, sources.options.feed)]));
+  const { feed: named } = sources.options;
+  const repair = (given: History, nameOf?: (series: string) => string): History => {
+    const { history, notices } = takeOutBadTicks(given, nameOf);
+    for (const notice of notices) sources.tell?.(notice);
+    return history;
+  };
+
+  const found = new Map(reserves.map((reserve) => [reserve, legOf(reserve, named)]));
+  const history = await readFeeds(
+    [...found.values()].filter((leg) => typeof leg !== "string"),
+    sources,
+  );
+
+  // An adapter that keeps no rounds has no history, but the coin behind its asset has.
+  const isKept = (leg: Leg | string): boolean =>
+    typeof leg !== "string" &&
+    (named.some(({ value }) => lowerHex(value) === leg.feed) ||
+      history.closes.get(leg.feed)?.some((close) => close !== null) === true);
+  const legs = new Map(
+    [...found].map(([reserve, leg]) => [reserve, isKept(leg) ? leg : (findBaseLeg(reserve, history) ?? leg)]),
+  );
   const used = [...legs.values()].filter((leg) => typeof leg !== "string");
-  const history = await readFeeds(used, sources);
+
   const isDollar = ({ base }: Leg): boolean => seriesBehind(base) === DOLLAR;
   const moving = used.filter((leg) => !isDollar(leg));
   const wanted = new Set<string>([...history.panel, ...moving.map(({ feed }) => feed)]);
-  const ofFeeds = await forecast({ ...history, closes: only(history.closes, wanted) }, models);
+  const ofFeeds = await forecast(
+    repair({ ...history, closes: only(history.closes, wanted) }, (feed) => `the feed ${feed}`),
+    models,
+  );
   const { data } = sources.options;
-  const ofData = data === undefined ? undefined : await forecast(readData(data, moving), models);
+  const ofData = data === undefined ? undefined : await forecast(repair(readData(data, moving)), models);
   const priceOf = (leg: Leg | string): Price => {
     if (typeof leg === "string") return { kind: "none", why: leg };
     const feed = `its feed ${leg.base}/USD at ${leg.feed}`;
@@ -75,7 +116,7 @@ export async function readPrices(
         : { kind: "peg", leg };
     }
     if (own === undefined || own.days === 0)
-      return { kind: "none", why: `${feed} lacks the rounds of the last 40 days` };
+      return { kind: "none", why: `${feed} lacks the rounds of the last 40 days (--feed names another)` };
     if (history.closes.get(leg.feed)?.at(-1) === null)
       return { kind: "none", why: `${feed} has had no round for over two hours` };
     return { kind: "fall", leg, forecasts: other !== undefined && other.days > own.days ? other : own };

@@ -9,6 +9,7 @@ import { reconstructExample } from "../prices.ts";
 import { AssessError } from "../../live-pool/errors.ts";
 import { familyOf, seriesOf } from "../../market-data/symbols.ts";
 import { moment, share } from "../../report/words.ts";
+import { takeOutBadTicks } from "./bad-ticks.ts";
 import type { History } from "./levels.ts";
 import { DATA_HOURS } from "./prices.ts";
 
@@ -77,9 +78,10 @@ export function readSeries(asset: string, options: Options): Series {
   }
   const doubts = checkChanges(source, closes);
 
-  const history = { hour, closes: new Map([...panel, [name, closes]]), panel: MARKET_ASSETS };
-  const notices = [...new Set([...market.notices, ...own.notices, ...doubts])];
-  return { name, source, history, closes, firstHour, notices };
+  const given = { hour, closes: new Map([...panel, [name, closes]]), panel: MARKET_ASSETS };
+  const { history, notices: ofTicks } = takeOutBadTicks(given, (one) => (one === OWN_FILE ? source : one));
+  const notices = [...new Set([...market.notices, ...own.notices, ...doubts, ...ofTicks])];
+  return { name, source, history, closes: history.closes.get(name) ?? closes, firstHour, notices };
 }
 
 /** A symbol that only looks like that of a staked or wrapped coin is not taken for one. */
