@@ -1,8 +1,8 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
-import { oneOf } from "../committee/lib/command-line/values.ts";
+import { FILE, oneOf } from "../committee/lib/command-line/values.ts";
 import { compileFor } from "./command-line/compile-for.ts";
 import { runCommand } from "./command-line/run.ts";
-import { FORK_OPTIONS, readForkOptions } from "./fork/options.ts";
+import { FORK_OPTIONS, listGiven, readForkOptions } from "./fork/options.ts";
 import { DRILL_NAMES } from "./rehearse/types.ts";
 
 const command = defineCommand({
@@ -13,14 +13,23 @@ and at least one has run. docs/dev.md is the manual. The example names Aave's po
   options: {
     ...FORK_OPTIONS,
     drill: { value: oneOf("NAME", DRILL_NAMES), repeats: true, about: "run only this drill" },
+    replay: { value: FILE, about: "repeat a rehearsal from its answers.json.gz, without a network" },
     json: { about: "print the report as JSON" },
   },
   example: "--fork $RPC_URL --pool 0x87870Bca3F3fD6335C3F4ce8392D69350B4fA4E2",
-  read: ({ drill, json, ...given }) => {
+  read: ({ drill: drills, json: isJson, replay, ...given }) => {
+    if (replay !== undefined) {
+      const other = given.fork === undefined ? listGiven(given).find((name) => name !== "script") : "fork";
+      if (other !== undefined)
+        throw new UsageError(`--${other} does not go with --replay, whose file holds the run`);
+
+      return { run: { replay, script: given.script }, drills, isJson };
+    }
+
     const options = readForkOptions(given);
     if (options === null) throw new UsageError("--fork is missing");
 
-    return { options, drills: drill.length > 0 ? drill : DRILL_NAMES, isJson: json };
+    return { run: options, drills, isJson };
   },
 });
 

@@ -1,11 +1,12 @@
 import { defineCommand, UsageError } from "../../committee/lib/command-line/command.ts";
-import { ADDRESS, FILE, FOLDER, HOUR, oneOf, text, whole } from "../../committee/lib/command-line/values.ts";
+import { ADDRESS, FILE, FOLDER, HOUR, oneOf, text } from "../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../committee/lib/command-line/values.ts";
 import { FEED, SECOND, URL_OF_ENDPOINT, setting } from "../command-line/values.ts";
 import { MomentReader } from "../market-data/cells.ts";
 import { HOUR_S } from "../market-data/hours.ts";
 import { MEANINGS } from "./book/meanings.ts";
 import type { Chosen } from "./book/meanings.ts";
+import { SEARCH_OPTIONS } from "../live-pool/options.ts";
 
 const SUFFIXES: Readonly<Record<string, number>> = { "": 1, k: 1e3, m: 1e6, bn: 1e9 };
 
@@ -107,14 +108,8 @@ With --bands it drafts the steward's policy for one asset of any protocol, from 
       repeats: true,
       about: "a reference price for the tripwires: a feed in USD or a DEX pool",
     },
-    borrowers: {
-      value: FILE,
-      repeats: true,
-      about: "a list of the pool's borrowers, which spares the search for them",
-    },
-    "from-block": { value: whole(0, Infinity), about: "the oldest block that is searched for borrowers" },
+    ...SEARCH_OPTIONS,
     multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
-    cache: { value: FOLDER, default: ".breakwater/assess", about: "keeps what was read from a chain" },
     parameters: { value: FILE, about: "draft the parameters of a deployment into this new file" },
     dao: { value: ADDRESS, about: "in a draft, who decides afterwards (default the pool's admin)" },
     brake: { value: ADDRESS, about: "in a draft, who may suspend and disable at once" },
@@ -151,7 +146,7 @@ With --bands it drafts the steward's policy for one asset of any protocol, from 
     if (twice !== undefined)
       throw new UsageError(`--column names two columns for "${twice.meaning}": keep one`);
     const [feed] = values.feed;
-    const ofChain = (["save-book", "from-block", "multicall"] as const).find(
+    const ofChain = (["save-book", "from-block", "requests", "multicall"] as const).find(
       (name) => values[name] !== undefined,
     );
     if (rpc === undefined && (ofChain ?? feed) !== undefined)
@@ -164,7 +159,9 @@ With --bands it drafts the steward's policy for one asset of any protocol, from 
 });
 
 const OF_DRAFT = ["dao", "brake", "bond", "caps"];
-const OF_REPORT = "at shock oracle follows html json save-book save-data from-block borrowers".split(" ");
+const OF_REPORT = "at shock oracle follows html json save-book save-data from-block borrowers requests".split(
+  " ",
+);
 
 const OF_BANDS = ["ltv", "threshold", "prices"];
 /** `cache` has a default, so it always counts as given. */

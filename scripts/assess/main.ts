@@ -4,7 +4,7 @@ import { setFlagsFromString } from "node:v8";
 import { modelFolder, modelNames } from "../../committee/scoring/inference/manifest.ts";
 import { loadModel } from "../../committee/scoring/inference/model.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
-import { printable, say, startProgress } from "../command-line/terminal.ts";
+import { keepTalking, printable, say, startProgress } from "../command-line/terminal.ts";
 import { assess, depthsFor } from "./assessment.ts";
 import { readBook } from "./book.ts";
 import type { AssessOptions } from "./command.ts";
@@ -28,7 +28,8 @@ export async function main(options: AssessOptions): Promise<void> {
   try {
     if (options.parameters !== undefined) {
       const { draft } = await import("./draft/main.ts");
-      process.stdout.write((await draft(options.parameters, options)).text);
+      const file = options.parameters;
+      process.stdout.write((await keepTalking(() => draft(file, options))).text);
       return;
     }
     if (options.bands !== undefined) {
@@ -40,7 +41,7 @@ export async function main(options: AssessOptions): Promise<void> {
       );
       return;
     }
-    const assessments = await run(options);
+    const assessments = await (options.rpc === undefined ? run(options) : keepTalking(() => run(options)));
     process.stdout.write(
       options.json ? `${JSON.stringify(asJson(assessments), null, 2)}\n` : asText(assessments),
     );

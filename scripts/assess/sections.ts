@@ -5,7 +5,7 @@ import { UNKNOWN_DEPTHS_USD } from "./assessment.ts";
 import { USUAL_FALL_BPS, WEAK_HEALTH } from "./case.ts";
 import { isDisputed } from "./subject.ts";
 import type { Assessment, Case, Collateral } from "./types.ts";
-import { chance, fallInWords, sameFallIn } from "./verdict.ts";
+import { ALL_JUDGED, chance, fallInWords, sameFallIn } from "./verdict.ts";
 import { count, listed, moment, several, share, tokens, usd } from "../report/words.ts";
 
 /** One part of a report, for the terminal and the page alike. */
@@ -30,7 +30,25 @@ export function depthsOf(assessments: readonly Assessment[]): string[] {
 export function sectionsOf(assessment: Assessment): Section[] {
   const ofLoans = isDisputed(assessment.flags) ? [] : [score, collaterals, falls, loans, caps];
 
-  return [flags, ...ofLoans, tripwires, assets, assumptions].flatMap((section) => section(assessment));
+  return [
+    flags(assessment),
+    ...ofLoans.map((section) => addCoverage(section(assessment), assessment)),
+    ...[tripwires, assets, assumptions].flatMap((section) => section(assessment)),
+  ];
+}
+
+/** A section may be read or quoted alone, so each says that its figures are not the whole pool's. */
+function addCoverage(section: Section, { judgedShare }: Assessment): Section {
+  if (judgedShare >= ALL_JUDGED) return section;
+
+  return {
+    ...section,
+    ...(section.id === "score" && { title: "The score of the judged loans" }),
+    lead: `These figures cover ${share(judgedShare)} of the debt. ${section.lead ?? ""}`.replace(
+      "the pool's score",
+      "the score",
+    ),
+  };
 }
 
 /** A column's title, with the case if there are several. */

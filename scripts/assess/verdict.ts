@@ -7,6 +7,8 @@ import { listed, several, share, usd } from "../report/words.ts";
 
 /** Below this share of judged debt the verdict begins with what is missing. */
 const MOSTLY = 0.95;
+/** A smaller share of the debt is named beside every figure. */
+export const ALL_JUDGED = 0.9995;
 /** Where the example's guardian sets LTV 0, and where it freezes. */
 const [WARNING_BPS, DANGER_BPS] = [500, 2_500];
 
@@ -46,12 +48,18 @@ export function verdictOf(findings: Findings): string {
     return `No verdict: none of the debt of ${pool} (${usd(debtUsd)}) could be judged, so it must not be taken for safe.`;
   const clauses = trueOf([
     judgedShare < MOSTLY && `no all-clear is possible for ${pool}, since only ${judged} could be judged`,
-    `${given}the chance that ${judgedShare < MOSTLY ? "it" : pool} takes more than ${usd(limitUsd)} of new bad debt within a day is ${chancesIn(findings)}`,
+    `${given}the chance that ${nameJudged(findings)} takes more than ${usd(limitUsd)} of new bad debt within a day is ${chancesIn(findings)}`,
     standingBadDebtUsd > limitUsd ? `${usd(standingBadDebtUsd)} is uncovered already` : firstHarm(findings),
-    judgedShare >= MOSTLY && judgedShare < 0.9995 && `${judged} was judged`,
+    judgedShare >= MOSTLY && judgedShare < ALL_JUDGED && `${judged} was judged`,
     flags.length > 0 && `${several(flags.length, "flag")} to read`,
   ]);
   return sentence(clauses.join("; "));
+}
+
+function nameJudged({ pool, judgedShare }: Findings): string {
+  if (judgedShare < MOSTLY) return "this part";
+
+  return judgedShare < ALL_JUDGED ? `the judged part of ${pool}` : pool;
 }
 
 function chancesIn({ scoreBps, cases }: Findings): string {

@@ -10,7 +10,36 @@ export function duration(ms: number): string {
 /** Work that ends sooner says nothing. A log file gets a line as often. */
 const QUIET_MS = 5_000;
 
-export const say = (line: string): void => void process.stderr.write(`${line}\n`);
+let saidAt = 0;
+
+export function say(line: string): void {
+  saidAt = performance.now();
+  process.stderr.write(`${line}\n`);
+}
+
+/** Nobody should wait 15 seconds for a word, and a busy process looks at its clock late. */
+const LONGEST_SILENCE_MS = 10_000;
+const LOOK_MS = 500;
+
+export const STILL_WORKING = "Still working.";
+
+/** Runs the action, and breaks each long silence on standard error. */
+export async function keepTalking<Result>(
+  action: () => Promise<Result>,
+  describe: () => string = () => "",
+): Promise<Result> {
+  saidAt = Math.max(saidAt, performance.now() - LONGEST_SILENCE_MS / 2);
+
+  const timer = setInterval(() => {
+    if (performance.now() - saidAt > LONGEST_SILENCE_MS) say(`${STILL_WORKING} ${describe()}`.trimEnd());
+  }, LOOK_MS);
+
+  try {
+    return await action();
+  } finally {
+    clearInterval(timer);
+  }
+}
 
 /** The pace is that of the last half minute: an endpoint may begin quickly, and limit requests later. */
 const PACE_MS = 30_000;

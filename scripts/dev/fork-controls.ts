@@ -61,7 +61,7 @@ export class ForkControls {
 
       this.#minedAt = Date.now();
       if ((await fork.now()) % HOUR_S > HOUR_S - EARLY_S) await this.#clock.passHour();
-      else await fork.request("evm_mine");
+      else await this.#clock.mine();
     });
   }
 
@@ -128,7 +128,7 @@ export class ForkControls {
     const stuck = `The pool's feed is stuck, while ${this.#describePrice(asset)}.`;
 
     if (pool === null || !market.hasSecondPrice(asset)) {
-      await this.#clock.mine(true);
+      await this.#clock.mine();
       return `${stuck} ${asset.symbol} is blind, because no reference price is watched, so no tripwire notices.`;
     }
 

@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { usdIn } from "../../committee/pool/loan.ts";
 import { count } from "../report/words.ts";
-import { print, printable } from "../command-line/terminal.ts";
+import { keepTalking, print, printable } from "../command-line/terminal.ts";
 import { HOST } from "../local-chain/ports.ts";
 import type { Ports } from "../local-chain/ports.ts";
 import { startServer } from "./server.ts";
@@ -12,7 +12,7 @@ import { startNodes } from "../fork/clock.ts";
 import { ForkControls } from "./fork-controls.ts";
 import { exitAfter } from "../fork/exit.ts";
 import type { ForkOptions } from "../fork/options.ts";
-import { withSystem } from "../fork/system.ts";
+import { countRequests, withSystem } from "../fork/system.ts";
 import type { System } from "../fork/system.ts";
 
 const USUAL_PORT = 8545;
@@ -31,7 +31,10 @@ async function run(system: System, ports: Ports, folder: string): Promise<never>
   const { fork, committee } = system;
 
   print(`Starting ${committee.members.length} nodes and the web app.`);
-  const clock = await startNodes(system);
+  const clock = await keepTalking(
+    () => startNodes(system),
+    () => countRequests(fork.source),
+  );
   const controls = new ForkControls(system, clock);
   const { pageUrl } = clock.committee;
   await startServer({

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { resolve } from "node:path";
-import { HDNodeWallet, Mnemonic, parseEther, toBeHex, toQuantity } from "ethers";
+import { HDNodeWallet, Mnemonic, dataSlice, parseEther, toBeHex, toQuantity } from "ethers";
 import hardhat from "hardhat";
 import { ChainError } from "../../committee/chain/errors.ts";
 import { MULTICALL } from "../../committee/chain/multicall.ts";
@@ -13,6 +13,7 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import { tokenAbi } from "../../committee/lib/token.ts";
 import { openChain } from "../command-line/chain.ts";
 import { skipStackTraces, startChain } from "../local-chain/chain.ts";
+import { holdClock } from "../local-chain/held-clock.ts";
 import { serveRpc } from "../local-chain/rpc.ts";
 import { DevError } from "../local-chain/errors.ts";
 import type { Transaction } from "../protocols/drills.ts";
@@ -41,6 +42,9 @@ function readPhrase({ cache }: Source): string {
   return phrase;
 }
 
+/** A replay must deploy to the same addresses, and its file must hold no key. No wallet ever gets these accounts. */
+const derivePhrase = ({ block }: Source): string => Mnemonic.entropyToPhrase(dataSlice(block.hash, 16));
+
 /** Hardhat tells sources apart by their port alone, so its files must not outlive the run. */
 function moveHardhatCache(): void {
   const cache = resolve("hardhat-cache");
@@ -51,9 +55,9 @@ function moveHardhatCache(): void {
   });
 }
 
-export async function startFork(source: Source, port: number) {
+export async function startFork(source: Source, port: number, isRepeatable = false) {
   const views = createViews(source);
-  const phrase = readPhrase(source);
+  const phrase = isRepeatable ? derivePhrase(source) : readPhrase(source);
   const root = HDNodeWallet.fromPhrase(phrase, undefined, "m/44'/60'/0'/0");
   const accounts = Object.fromEntries(ROLES.map((role, index) => [role, root.deriveChild(index)]));
   for (const { address } of Object.values(accounts)) views.forget(address);
@@ -73,7 +77,8 @@ export async function startFork(source: Source, port: number) {
 
   const request = (method: string, ...params: unknown[]): Promise<unknown> =>
     chain.connection.provider.request({ method, params });
-  for (let block = 1; block <= FIRST_BLOCKS; block++) await chain.mineAt(source.block.time + block);
+  holdClock(chain.connection.provider);
+  for (let block = 1; block <= FIRST_BLOCKS; block++) await chain.mineAt(source.block.time + 1);
   await request("hardhat_setCode", MULTICALL, MULTICALL_CODE);
 
   const reader = await openChain(chain.httpUrl, undefined, FORK_TIMEOUT_MS);
@@ -94,18 +99,30 @@ export async function startFork(source: Source, port: number) {
   const tryView = async <Answer>(view: View<Answer>): Promise<Answer | null> =>
     view.decode(await tryCall(MULTICALL, view));
 
-  /** The slots that a call reads, the last one first. */
-  async function listSlots({ target, data }: Transaction): Promise<readonly string[]> {
+  /** The steps of a call. The top of a stack is its place 0. */
+  async function trace({ target, data }: Transaction) {
     const options = { disableMemory: true, disableStorage: true };
     const { structLogs } = (await request("debug_traceCall", { to: target, data }, "latest", options)) as {
-      readonly structLogs: readonly { readonly op: string; readonly stack: readonly string[] }[];
+      readonly structLogs: readonly {
+        readonly op: string;
+        readonly depth: number;
+        readonly stack: string[];
+      }[];
     };
 
-    return structLogs
-      .filter(({ op }) => op === "SLOAD")
-      .map(({ stack }) => toQuantity(BigInt(`0x${stack.at(-1)?.replace(/^0x/, "") ?? "0"}`)))
-      .reverse();
+    return structLogs.map(({ op, depth, stack }) => ({
+      op,
+      depth,
+      readStack: (place: number): bigint => BigInt(`0x${stack.at(-1 - place)?.replace(/^0x/, "") ?? "0"}`),
+    }));
   }
+
+  /** The slots that a call reads, the last one first. */
+  const listSlots = async (call: Transaction): Promise<readonly string[]> =>
+    (await trace(call))
+      .filter(({ op }) => op === "SLOAD")
+      .map(({ readStack }) => toQuantity(readStack(0)))
+      .reverse();
 
   return {
     ...chain,
@@ -116,6 +133,7 @@ export async function startFork(source: Source, port: number) {
     forget: views.forget,
     tryCall,
     tryView,
+    trace,
     listSlots,
 
     async view<Answer>(view: View<Answer>): Promise<Answer> {

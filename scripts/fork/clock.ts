@@ -67,7 +67,7 @@ export async function startNodes(system: System) {
       const half = Math.ceil((round + 0.5) * marketRound);
       if (half >= market.pricedAt + HOUR_S) return;
 
-      await fork.mineAt(Math.max(half, (await fork.now()) + 1));
+      await market.passTo(Math.max(half, (await fork.now()) + 1));
       await committee.awaitLedger(round);
     },
 
@@ -93,10 +93,9 @@ export async function startNodes(system: System) {
       await (time === null ? awaitRound() : passTo(await findStep(stepS, time)));
     },
 
-    /** Mines the next block, and resolves with its number. With `hasPrices`, each feed has a new round in it. */
-    async mine(hasPrices = false): Promise<number> {
-      const time = (await fork.now()) + BLOCK_S;
-      await (hasPrices ? market.passTo(time) : fork.mineAt(time));
+    /** Mines the next block, and resolves with its number. Each feed has a new round in it, since some prices expire within a minute. */
+    async mine(): Promise<number> {
+      await market.passTo((await fork.now()) + BLOCK_S);
 
       return Number(await fork.request("eth_blockNumber"));
     },

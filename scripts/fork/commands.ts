@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { STILL_WORKING } from "../command-line/terminal.ts";
 import { DevError } from "../local-chain/errors.ts";
 
 const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
@@ -39,7 +40,9 @@ export async function runNode(
   if (code === 0) return said.stdout;
 
   const differences = said.stdout.split("\n").filter((line) => line.startsWith("DIFF"));
-  const complaints = said.stderr.split("\n").filter((line) => line !== "" && !line.endsWith(" left."));
+  const complaints = said.stderr
+    .split("\n")
+    .filter((line) => line !== "" && !line.endsWith(" left.") && line !== STILL_WORKING);
   throw new DevError([...differences, ...complaints, `${resolve(LOG_FILE)} has the details.`].join("\n"));
 }
 

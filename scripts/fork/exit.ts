@@ -10,8 +10,13 @@ const SIGNAL_MS = 100;
  * lost, and the nodes end with it.
  *
  * @param whenInterrupted The exit code after a signal.
+ * @param finish Has the last word, also after an error.
  */
-export async function exitAfter(whenInterrupted: number, action: () => Promise<number>): Promise<never> {
+export async function exitAfter(
+  whenInterrupted: number,
+  action: () => Promise<number>,
+  finish?: (code: number) => void,
+): Promise<never> {
   for (const name of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(name, () => process.exit(whenInterrupted));
 
   const code = await action().catch(async (error: unknown) => {
@@ -26,6 +31,8 @@ export async function exitAfter(whenInterrupted: number, action: () => Promise<n
     say(words.split("\n").map(printable).join("\n"));
     return 1;
   });
+
+  finish?.(code);
 
   // A pipe may still hold the report.
   await new Promise((resolve) => process.stdout.write("", resolve));

@@ -54,7 +54,7 @@ export async function awaitFreeze(system: System, clock: Clock, assets: readonly
   const frozen = new Map<Asset, number>();
   const tripped = new Map<Asset, string>();
   const listOpen = (): readonly Asset[] => assets.filter((asset) => !frozen.has(asset));
-  const first = await clock.mine(true);
+  const first = await clock.mine();
 
   async function noteFrozen(): Promise<void> {
     for (const asset of listOpen())

@@ -18,6 +18,13 @@ export interface Feed {
   readonly quotedIn?: Feed;
 }
 
+/** The pool's price of an asset is its price at the fork, times the changes of some feeds, divided by those of others. */
+export interface PriceFormula {
+  readonly start: number;
+  readonly factors: readonly Feed[];
+  readonly divisors: readonly Feed[];
+}
+
 export interface Asset {
   readonly symbol: string;
   readonly token: Hex;
@@ -29,6 +36,10 @@ export interface Asset {
   readonly scored: Feed | null;
   /** The feeds that the tripwires hold the pool's price against. */
   readonly references: readonly Feed[];
+  /** The feeds that the pool's oracle reads only to check a price, or in its place: Venus's pivot and fallback. */
+  readonly checks?: readonly Feed[];
+  /** Undefined where Breakwater has no reader of the pool. */
+  readonly formula?: PriceFormula | undefined;
 }
 
 /** Wrapped ether is ether, but staked ether and each dollar coin have prices of their own. */
@@ -74,6 +85,16 @@ const findOwnFeed = (drivers: readonly Feed[]): Feed | undefined =>
 export const chooseLever = (drivers: readonly Feed[], scored: Feed | null): Feed | null =>
   drivers.find((feed) => isSameCoin(feed, scored)) ?? findOwnFeed(drivers) ?? drivers[0] ?? null;
 
+/** A check has nearly the digits of the feed that it checks. Without such a feed, it checks the whole price. */
+function findChecked(check: Feed, { drivers, lever }: Asset): Feed | null {
+  const hasSameDigits = ({ start }: Feed): boolean => {
+    const decades = Math.log10(check.start / start);
+    return Math.abs(decades - Math.round(decades)) < 0.005;
+  };
+
+  return drivers.find(hasSameDigits) ?? lever;
+}
+
 /** Returns what finds the leader of a feed's coin: the feed that keeps its price, and by whose history it moves. */
 export function linkFeeds(
   feeds: readonly Feed[],
@@ -94,7 +115,11 @@ export function linkFeeds(
     ...references,
   ]);
 
-  for (const same of [...byAsset, ...byName]) {
+  const byCheck = assets.flatMap((asset) =>
+    (asset.checks ?? []).map((check) => [findChecked(check, asset), check]),
+  );
+
+  for (const same of [...byAsset, ...byName, ...byCheck]) {
     const leaders = same.flatMap((feed) => (feed == null ? [] : findLeader(feed)));
     const leader =
       leaders.find((feed) => feed === ether) ??

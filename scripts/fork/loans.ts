@@ -1,16 +1,48 @@
-// The forked pool and its real loans, as the nodes read them.
+// The forked pool and its real loans. Their borrowers are found on the source, with the reader and the cache of `assess`.
+import { resolve } from "node:path";
 import { deploymentSchema } from "../../committee/commands/deployment.ts";
 import { readForm } from "../../committee/commands/keys.ts";
 import { poolSchema } from "../../committee/config/sections.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { usdIn } from "../../committee/pool/loan.ts";
+import type { Loan } from "../../committee/pool/loan.ts";
 import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { PoolBook } from "../../committee/pool/reader.ts";
 import { openSqliteStore } from "../../committee/store/sqlite.ts";
-import { findFirstBlock } from "../live-pool/first-block.ts";
+import { openChain } from "../command-line/chain.ts";
+import { say } from "../command-line/terminal.ts";
+import { readLoans } from "../live-pool/loans.ts";
+import type { SearchOptions } from "../live-pool/options.ts";
 import { readListings, requirePool } from "../live-pool/protocol.ts";
-import { createTeller } from "../live-pool/search.ts";
+import { serveRpc } from "../local-chain/rpc.ts";
+import { count, several, share, usd } from "../report/words.ts";
+import { FORK_TIMEOUT_MS } from "./chain.ts";
 import type { Fork } from "./chain.ts";
+import { toRpcSource } from "./views.ts";
+
+/** The fork and each of its nodes read every loan, so a large pool is cut to its largest ones. */
+const MOST_LOANS = 3_000;
+const OTHER_WAYS = "list the borrowers with --borrowers, or name another endpoint in --fork";
 
 export type ForkPool = NonNullable<Awaited<ReturnType<typeof openPool>>>;
+
+export interface BorrowerSearch extends SearchOptions {
+  readonly listed: readonly Hex[];
+  /** The folder in which the user called the command. */
+  readonly home: string;
+  /** A replay searches nothing. */
+  readonly isReplay: boolean;
+}
+
+/** What a search has come to at the fork's block. */
+interface Borrowers {
+  readonly accounts: readonly Hex[];
+  /** Whether a later search could add nothing. */
+  readonly isFinal: boolean;
+  readonly wayOut: string;
+}
+
+const NOBODY_FOUND: Borrowers = { accounts: [], isFinal: false, wayOut: OTHER_WAYS };
 
 /** Null if the deployment's record lists no pool, because Breakwater has no reader of it. */
 export async function openPool({ reader }: Fork, recordFile: string) {
@@ -20,26 +52,79 @@ export async function openPool({ reader }: Fork, recordFile: string) {
   const { pool, assets } = poolSchema.parse(recorded);
   const { block, at } = await reader.pin();
   const found = await requirePool(pool, at);
-  const firstBlock = Number(await findFirstBlock(found, block, reader));
-
-  const loans = PROTOCOLS[found.protocol].openLoans({
-    config: { pool, assets, fromBlock: firstBlock },
-    rpc: reader.rpc,
-    store: openSqliteStore(":memory:"),
-    onProgress: createTeller(),
-    search: { listed: [], goesOn: () => true, wayOut: "name an endpoint with all logs in --fork" },
-  });
 
   return {
     entry: { pool, assets },
     found,
     known: await readListings(found, at),
-    firstBlock,
 
-    /** At the newest block. Only the first reading searches for borrowers. */
-    async readBook(): Promise<PoolBook> {
+    /** The loans of these accounts at the fork's newest block. It reads no log. */
+    async readBook(listed: readonly Hex[], wayOut = OTHER_WAYS): Promise<PoolBook> {
+      const store = openSqliteStore(":memory:");
+      const loans = PROTOCOLS[found.protocol].openLoans({
+        config: { pool, assets, fromBlock: Number(block.number) },
+        rpc: reader.rpc,
+        store,
+        onProgress: () => undefined,
+        search: { listed, isListOnly: true, goesOn: () => false, wayOut },
+      });
+
       const now = await reader.pin();
-      return loans.read(now.block, now.at);
+      return loans.read(now.block, now.at).finally(() => {
+        store.close();
+      });
     },
   };
+}
+
+const countDebt = ({ debt, share: own = 1 }: Loan): number => own * usdIn(debt);
+
+async function searchSource({ source }: Fork, pool: ForkPool, search: BorrowerSearch): Promise<Borrowers> {
+  const { listed, home } = search;
+  if (listed.length === 0 && (await source.readLimits()).logSpan === 0) return NOBODY_FOUND;
+
+  const server = await serveRpc(toRpcSource(source.passOn.bind(source)), 0);
+  const chain = await openChain(`http://127.0.0.1:${server.port}`, undefined, FORK_TIMEOUT_MS);
+  const options = { ...search, cache: resolve(home, search.cache) };
+  const input = { pool: pool.entry, found: pool.found, chain, listed, options, otherWays: OTHER_WAYS };
+  const { book } = await readLoans({ ...input, isBrief: true }).finally(server.close);
+
+  const largest = book.loans.toSorted((a, b) => countDebt(b) - countDebt(a)).slice(0, MOST_LOANS);
+  const canSearchOn = [...book.sources.values()].some((one) => one.canSearchOn);
+  const isCut = largest.length < book.loans.length;
+
+  return {
+    accounts: [...new Set(largest.map(({ borrower }) => borrower as Hex))],
+    isFinal: book.disagreeing.length === 0,
+    wayOut: isCut
+      ? `the fork takes only the ${count(MOST_LOANS)} largest loans, and assess judges all`
+      : `${canSearchOn ? "run this again to search on, or " : ""}${OTHER_WAYS}`,
+  };
+}
+
+/** The share of the pool's debt that these loans owe, in words; null if that is all of it. */
+export function describeCoverage({ loans, totalDebtUsd = 0 }: PoolBook): string | null {
+  const covered = loans.reduce((sum, loan) => sum + countDebt(loan), 0) / totalDebtUsd;
+
+  return covered < 0.9995 ? `${share(covered)} of the pool's debt` : null;
+}
+
+export async function findLoans(fork: Fork, pool: ForkPool, search: BorrowerSearch): Promise<PoolBook> {
+  const { cache, block } = fork.source;
+  const key = `borrowers of ${pool.entry.pool}`;
+  const known = cache.get(block.hash, key) as Borrowers | undefined;
+
+  say("Reading the pool's loans.");
+  const isKnown = search.isReplay || known?.isFinal === true;
+  const borrowers = isKnown ? (known ?? NOBODY_FOUND) : await searchSource(fork, pool, search);
+  cache.put(block.hash, [[key, borrowers]]);
+
+  const book = await pool.readBook(borrowers.accounts, borrowers.wayOut);
+  const debtUsd = book.loans.reduce((sum, loan) => sum + countDebt(loan), 0);
+  const coverage = describeCoverage(book);
+  say(
+    `Found ${several(book.loans.length, "loan")} with ${usd(debtUsd)} of debt${coverage === null ? "" : `, which is ${coverage}`}.`,
+  );
+
+  return book;
 }

@@ -5,9 +5,11 @@ import { quantity } from "../../committee/chain/rpc.ts";
 import type { Cache } from "./cache.ts";
 import type { AskSource } from "./source-endpoint.ts";
 
-const PAGE_BLOCKS = 10_000;
 /** A wider query goes to the source as it is. If that refuses it, the reader asks for less, as it would anywhere. */
-export const WIDEST_PAGED_BLOCKS = 5 * PAGE_BLOCKS;
+export const MOST_PAGES = 5;
+/** Where a request gives fewer blocks, the fork's nodes get only the logs of so many requests, as from a pruned node. */
+const NARROW_SPAN = 1_000;
+const NARROW_PAGES = 10;
 /** No chain undoes a block of this depth. */
 const FINAL_DEPTH = 1_000;
 /** The scope of the pages that a fork at any other block can use too. */
@@ -19,6 +21,12 @@ interface Anchor {
   readonly number: number;
   readonly hash: string;
 }
+
+export const isNarrow = (span: number): boolean => span < NARROW_SPAN;
+
+/** The oldest block whose logs the fork serves. A node looks back for days, which must not cost a request for every few blocks. */
+export const findOldestLogs = (span: number, head: number): number =>
+  isNarrow(span) ? Math.max(0, head + 1 - NARROW_PAGES * span) : 0;
 
 /** A local chain that was started anew has the same id, but no longer the block on which the kept pages rest. */
 async function anchorPages(ask: AskSource, cache: Cache, finalBlock: number): Promise<void> {
@@ -33,28 +41,35 @@ async function anchorPages(ask: AskSource, cache: Cache, finalBlock: number): Pr
     cache.put(FINAL, [["anchor", { number: finalBlock, hash: await readHash(finalBlock) }]]);
 }
 
-/** Resolves with what reads the logs of a range of blocks up to the fork's. */
-export async function openLogs(ask: AskSource, cache: Cache, head: Anchor) {
+/**
+ * Returns what reads the logs of a range of blocks up to the fork's. Each page that it uses is also kept under the fork's
+ * block, so that all answers of a run stand together.
+ * @param pageBlocks No more than the source gives at once.
+ */
+export function openLogs(ask: AskSource, cache: Cache, head: Anchor, pageBlocks: number) {
   const finalBlock = head.number - FINAL_DEPTH;
-  if (finalBlock >= PAGE_BLOCKS - 1) await anchorPages(ask, cache, finalBlock);
+  let anchored: Promise<void> | undefined;
 
   // The reader learns the source's limits by this object.
   const rpc = { send: ask };
   const pending = new Map<string, Promise<readonly RawLog[]>>();
 
   function readPage({ address, topics }: LogQuery, page: number): Promise<readonly RawLog[]> {
-    const first = page * PAGE_BLOCKS;
-    const last = Math.min(first + PAGE_BLOCKS - 1, head.number);
-    const scope = last <= finalBlock ? FINAL : head.hash;
-    const key = JSON.stringify([page, address, topics]).toLowerCase();
+    const first = page * pageBlocks;
+    const last = Math.min(first + pageBlocks - 1, head.number);
+    const isFinal = last <= finalBlock;
+    const key = JSON.stringify([first, last, address, topics]).toLowerCase();
 
     const fetchPage = async (): Promise<readonly RawLog[]> => {
-      const logs = await readAllLogs(rpc, { address, topics }, BigInt(first), BigInt(last), NEVER);
-      cache.put(scope, [[key, logs]]);
+      if (isFinal) await (anchored ??= anchorPages(ask, cache, finalBlock));
+
+      const final = isFinal ? (cache.get(FINAL, key) as readonly RawLog[] | undefined) : undefined;
+      const logs = final ?? (await readAllLogs(rpc, { address, topics }, BigInt(first), BigInt(last), NEVER));
+      for (const scope of isFinal ? [FINAL, head.hash] : [head.hash]) cache.put(scope, [[key, logs]]);
       return logs;
     };
 
-    const known = cache.get(scope, key) as readonly RawLog[] | undefined;
+    const known = cache.get(head.hash, key) as readonly RawLog[] | undefined;
     if (known !== undefined) return Promise.resolve(known);
 
     const reading = pending.get(key) ?? fetchPage().finally(() => pending.delete(key));
@@ -64,7 +79,7 @@ export async function openLogs(ask: AskSource, cache: Cache, head: Anchor) {
 
   return async (query: LogQuery, from: number, to: number): Promise<readonly RawLog[]> => {
     const pages: (readonly RawLog[])[] = [];
-    for (let page = Math.floor(from / PAGE_BLOCKS); page * PAGE_BLOCKS <= to; page++)
+    for (let page = Math.floor(from / pageBlocks); page * pageBlocks <= to; page++)
       pages.push(await readPage(query, page));
 
     return pages.flat().filter(({ blockNumber }) => Number(blockNumber) >= from && Number(blockNumber) <= to);

@@ -4,6 +4,8 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { configure } from "../../committee/commands/setup.ts";
 import type { TripwiresState } from "../../committee/jobs/tripwires/types.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { openSqliteStore } from "../../committee/store/sqlite.ts";
 import { SHARING_CORES } from "../local-chain/committee.ts";
 import {
   PLAIN_KEYS,
@@ -63,14 +65,23 @@ export interface CommitteeSetup {
   readonly hasPool: boolean;
   /** By token, the reference prices that the tripwires get. */
   readonly references: Readonly<Record<string, { readonly feeds: readonly string[] }>>;
-  /** No loan of the pool is older. */
-  readonly firstBlock: number;
+  /** The borrowers that each node knows from its start, by the book that it keeps them in. It searches for no others. */
+  readonly borrowers: ReadonlyMap<Hex, readonly Hex[]>;
 }
 
 /** What is changed in the node.json that `config` writes. */
 type Sections = Readonly<Partial<Record<"hooks" | "ledger" | "tripwires" | "deleverager", object>>> & {
   readonly pools?: readonly object[];
+  readonly store: string;
 };
+
+function seedStore({ source }: Fork, { borrowers }: CommitteeSetup, file: string): void {
+  const store = openSqliteStore(file);
+
+  for (const [book, accounts] of borrowers)
+    store.saveBorrowers(book, new Map(accounts.map((one) => [one, null])), BigInt(source.block.number));
+  store.close();
+}
 
 async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMember): Promise<object> {
   const out = join(member.name, "config.json");
@@ -88,6 +99,7 @@ async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMembe
   const config = JSON.parse(readFileSync(out, "utf8")) as Sections;
   const { hooks, ledger, tripwires, deleverager, pools } = config;
   const isFirst = member.index === 0;
+  seedStore(fork, setup, resolve(member.name, config.store));
 
   return {
     ...config,
@@ -103,7 +115,7 @@ async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMembe
       ...(isFirst && { stageMs: JOB_STAGE_MS, maxGas: LEDGER_GAS }),
     },
     tripwires: tripwires && { ...tripwires, assets: setup.references },
-    pools: pools?.map((pool) => ({ ...pool, fromBlock: setup.firstBlock })),
+    pools: pools?.map((pool) => ({ ...pool, fromBlock: fork.source.block.number })),
     ...(isFirst && {
       page: { listen: `${HOST}:${member.pagePort}` },
       deleverager: deleverager && { ...deleverager, keeper: writeKey("keeper", fork.accounts.keeper) },

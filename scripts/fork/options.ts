@@ -4,6 +4,8 @@ import { ADDRESS, FILE, whole } from "../../committee/lib/command-line/values.ts
 import type { Hex } from "../../committee/lib/hex.ts";
 import { FEED, SECOND, URL_OF_ENDPOINT } from "../command-line/values.ts";
 import type { Setting } from "../command-line/values.ts";
+import { SEARCH_OPTIONS } from "../live-pool/options.ts";
+import type { SearchOptions } from "../live-pool/options.ts";
 
 export const FORK_OPTIONS = {
   fork: { value: URL_OF_ENDPOINT, about: "the endpoint of the chain to fork; it is only read" },
@@ -14,9 +16,10 @@ export const FORK_OPTIONS = {
   script: { value: FILE, about: "deploy with this Hardhat script, which calls deployOnMarket" },
   feed: { value: FEED, repeats: true, about: "the feed of a series or an asset, if none is found" },
   second: { value: SECOND, repeats: true, about: "in a draft, a reference price for the tripwires" },
+  ...SEARCH_OPTIONS,
 } as const;
 
-export interface ForkOptions {
+export interface ForkOptions extends SearchOptions {
   readonly fork: string;
   readonly pool: Hex | undefined;
   readonly governor: Hex | undefined;
@@ -25,15 +28,22 @@ export interface ForkOptions {
   readonly script: string | undefined;
   readonly feed: readonly Setting<Hex>[];
   readonly second: readonly Setting<Hex>[];
+  readonly borrowers: readonly string[];
 }
 
 type Given = Omit<ForkOptions, "fork"> & { readonly fork: string | undefined };
 
+/** The options that the user has given, but for `--fork`. `--cache` has a default, so it is never among them. */
+export function listGiven(given: Given): readonly string[] {
+  return Object.entries(given).flatMap(([name, value]) =>
+    name === "fork" || name === "cache" || [value].flat()[0] === undefined ? [] : name,
+  );
+}
+
 /** Null without `--fork`. Throws `UsageError`. */
 export function readForkOptions(given: Given): ForkOptions | null {
-  const { fork, pool, governor, block, parameters, script, feed, second } = given;
-  const others = { pool, governor, block, parameters, script, feed: feed[0], second: second[0] };
-  const named = Object.entries(others).flatMap(([name, value]) => (value === undefined ? [] : name));
+  const { fork, pool, governor, parameters, script, second } = given;
+  const named = listGiven(given);
 
   if (fork === undefined) {
     if (named.length > 0) throw new UsageError(`--${String(named[0])} goes with --fork only`);
@@ -50,5 +60,5 @@ export function readForkOptions(given: Given): ForkOptions | null {
   if (second.length > 0 && (pool === undefined || parameters !== undefined))
     throw new UsageError('--second goes with a draft of --pool only: a file has the key "secondPrices"');
 
-  return { fork, pool, governor, block, parameters, script, feed, second };
+  return { ...given, fork };
 }

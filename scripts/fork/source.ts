@@ -6,13 +6,16 @@ import type { LogQuery } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
 import { isTooMuch } from "../../committee/chain/slot.ts";
 import { messageOf } from "../../committee/lib/errors.ts";
+import { WIDEST_PROBED_SPAN } from "../live-pool/probe.ts";
 import { count } from "../report/words.ts";
 import { DevError } from "../local-chain/errors.ts";
-import { openCache } from "./cache.ts";
-import type { Cache } from "./cache.ts";
+import { openCache, openSavedCache } from "./cache.ts";
+import type { Cache, Row } from "./cache.ts";
+import { probeSource } from "./limits.ts";
+import type { Limits } from "./limits.ts";
 import { openSourceEndpoint } from "./source-endpoint.ts";
 import type { AskSource } from "./source-endpoint.ts";
-import { WIDEST_PAGED_BLOCKS, openLogs } from "./logs.ts";
+import { MOST_PAGES, findOldestLogs, isNarrow, openLogs } from "./logs.ts";
 
 /** The place of the block among the parameters of each method that reads state. */
 export const BLOCK_PLACES: Readonly<Partial<Record<string, number>>> = {
@@ -41,6 +44,18 @@ export interface LogFilter extends Partial<LogQuery> {
   readonly blockHash?: string;
 }
 
+/** All that a source has answered about one block. */
+export interface SavedAnswers {
+  readonly chainId: number;
+  readonly block: RawBlock;
+  readonly limits: Limits | null;
+  readonly rows: readonly Row[];
+}
+
+const UNSAVED = "The saved answers lack this request.";
+
+const refuse = (message: string): Error => Object.assign(new Error(message), { code: -32_000 });
+
 /** An answer as it is kept. An error has the form of JSON-RPC's. */
 type Outcome =
   { readonly result: unknown } | { readonly error: { code: number; message: string; data?: unknown } };
@@ -67,12 +82,15 @@ export class Source {
   readonly failure: Promise<never>;
   /** The slots that were asked for one by one, so far. */
   slotsAsked = 0;
+  /** Those that were sent so far. In a replay, those that had no saved answer. */
+  requests = 0;
 
   readonly #raw: RawBlock;
   readonly #ask: AskSource;
   /** Another endpoint may answer what this one refuses. */
   readonly #refusalScope: string;
   readonly #pending = new Map<string, Promise<Outcome>>();
+  #limits: Promise<Limits> | undefined;
   #readLogs: ReturnType<typeof openLogs> | undefined;
   #fail: (error: DevError) => void = () => undefined;
 
@@ -82,7 +100,10 @@ export class Source {
     this.block = { number: Number(number), hash, time: Number(timestamp), baseFee: BigInt(baseFeePerGas) };
     this.cache = cache;
     this.#raw = { ...raw, transactions: [] } as RawBlock;
-    this.#ask = ask;
+    this.#ask = (method, params) => {
+      this.requests += 1;
+      return ask(method, params);
+    };
     this.#refusalScope = hashText(`${hash} ${url}`);
 
     this.failure = new Promise((_, reject) => (this.#fail = reject));
@@ -106,6 +127,60 @@ export class Source {
       );
 
     return new Source(url, ask, chainId, raw, openCache(folder, chainId));
+  }
+
+  /** A source that asks nobody. */
+  static replay({ chainId, block, limits, rows }: SavedAnswers): Source {
+    const ask = (): Promise<never> =>
+      Promise.reject(new ChainError("RPC_REFUSED", UNSAVED, { tooMuch: false }));
+    const source = new Source("", ask, chainId, block, openSavedCache(rows));
+    source.cache.put(source.#refusalScope, limits === null ? [] : [["limits", limits]]);
+
+    return source;
+  }
+
+  /** It holds nothing of the endpoint's URL. */
+  save(): SavedAnswers {
+    const limits = (this.cache.get(this.#refusalScope, "limits") as Limits | undefined) ?? null;
+
+    return { chainId: this.chainId, block: this.#raw, limits, rows: this.cache.list(this.block.hash) };
+  }
+
+  /** Each endpoint is probed once for a block. */
+  readLimits(): Promise<Limits> {
+    const probe = async (): Promise<Limits> => {
+      const limits = await probeSource(this.#ask, this.block.number).catch((error: unknown) => {
+        throw this.#interrupt(error);
+      });
+
+      this.cache.put(this.#refusalScope, [["limits", limits]]);
+      return limits;
+    };
+
+    const known = this.cache.get(this.#refusalScope, "limits") as Limits | undefined;
+    return (this.#limits ??= known === undefined ? probe() : Promise.resolve(known));
+  }
+
+  /** As `request`, for a reader with a cache and a budget of its own: logs are not paged, and calls are not kept. */
+  async passOn(method: string, params: readonly unknown[]): Promise<unknown> {
+    if (method !== "eth_getLogs" && method !== "eth_call") return this.request(method, params);
+
+    const pinned = params.map((one) => (one === "latest" ? { blockHash: this.block.hash } : one));
+    return this.#askOrFail(method, pinned).catch((error: unknown) => {
+      throw refuse(messageOf(error));
+    });
+  }
+
+  /** The logs as the fork's nodes and commands get them. */
+  async requestForFork(filter: LogFilter): Promise<unknown> {
+    const { logSpan } = await this.readLimits();
+    if (!isNarrow(logSpan) || filter.blockHash !== undefined) return this.#findLogs(filter);
+
+    const oldest = findOldestLogs(logSpan, this.block.number);
+    if (toBlockNumber(filter.fromBlock, Infinity) < oldest)
+      throw refuse(`pruned history: the fork has no logs before block ${oldest}`);
+
+    return this.#findLogs(filter, Infinity);
   }
 
   /** Answers as a node would whose newest block is the fork's. Blocks come without their transactions. */
@@ -138,7 +213,8 @@ export class Source {
     return block === null || Number(block.number) > this.block.number ? null : { ...block, transactions: [] };
   }
 
-  async #findLogs(filter: LogFilter): Promise<unknown> {
+  /** @param widest The most blocks that are read in pages. */
+  async #findLogs(filter: LogFilter, widest?: number): Promise<unknown> {
     const { number } = this.block;
     const { address, topics = [], blockHash } = filter;
     if (blockHash !== undefined) return this.#read("eth_getLogs", [filter]);
@@ -146,14 +222,22 @@ export class Source {
     const from = toBlockNumber(filter.fromBlock, number);
     const to = Math.min(toBlockNumber(filter.toBlock, number), number);
     if (from > to) return [];
-    if (address === undefined || to - from >= WIDEST_PAGED_BLOCKS)
+
+    const { logSpan } = await this.readLimits();
+    if (address === undefined || to - from >= (widest ?? (isNarrow(logSpan) ? 0 : MOST_PAGES * logSpan))) {
+      // The probe tries only some spans, and the next larger one is up to five times as wide.
+      if (logSpan < WIDEST_PROBED_SPAN && to - from >= 5 * logSpan)
+        throw refuse("The block range is too wide.");
+
       return this.#read("eth_getLogs", [
         { address, topics, fromBlock: quantity(from), toBlock: quantity(to) },
       ]);
+    }
 
-    this.#readLogs ??= openLogs((...request) => this.#askOrFail(...request), this.cache, this.block);
-    return (await this.#readLogs)({ address, topics }, from, to).catch((error: unknown) => {
-      throw Object.assign(new Error(messageOf(error)), { code: -32_000 });
+    const ask: AskSource = (name, params) => this.#askOrFail(name, params);
+    this.#readLogs ??= openLogs(ask, this.cache, this.block, logSpan);
+    return this.#readLogs({ address, topics }, from, to).catch((error: unknown) => {
+      throw refuse(messageOf(error));
     });
   }
 
@@ -242,6 +326,10 @@ export class Source {
         );
 
       if (method === "eth_call") return refusal;
+      if (message === UNSAVED)
+        throw this.#end(
+          `The saved answers lack ${method} of ${String(params[0])}: replay them with the release that has saved them.`,
+        );
       throw this.#interrupt(error);
     }
   }

@@ -3,16 +3,17 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
-import { usdIn, usedBy } from "../../committee/pool/loan.ts";
+import { usedBy } from "../../committee/pool/loan.ts";
 import type { PoolBook } from "../../committee/pool/reader.ts";
-import { count, several, usd } from "../report/words.ts";
-import { printable, say } from "../command-line/terminal.ts";
+import { count, several } from "../report/words.ts";
+import { keepTalking, printable, say } from "../command-line/terminal.ts";
 import { readGateParameters } from "../deploy/schemas/gate.ts";
 import { openGate } from "../deploy/targets/gate/open.ts";
 import { openDeployment } from "../deploy/targets/pool/open.ts";
 import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
 import { writeJson } from "../deploy/engine/record.ts";
 import { PACE_UNCHECKED } from "../deploy/targets/gate/score-window.ts";
+import { readBorrowers } from "../live-pool/borrowers.ts";
 import { DevError } from "../local-chain/errors.ts";
 import { FORK_TIMEOUT_MS, startFork } from "./chain.ts";
 import type { Fork } from "./chain.ts";
@@ -20,14 +21,17 @@ import { openDao } from "./dao.ts";
 import { deployParameters } from "./deployment.ts";
 import type { Deployed } from "./deployment.ts";
 import { claimFolder } from "./folder.ts";
-import { openPool } from "./loans.ts";
-import type { ForkPool } from "./loans.ts";
+import { describeLimits } from "./limits.ts";
+import { findLoans, openPool } from "./loans.ts";
+import type { BorrowerSearch, ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
 import type { CommitteeSetup } from "./nodes.ts";
 import type { ForkOptions } from "./options.ts";
 import { describeStandIns, findParameters } from "./parameters.ts";
+import type { Parameters } from "./parameters.ts";
 import { deployByScript } from "./script.ts";
 import { Source } from "./source.ts";
+import type { SavedAnswers } from "./source.ts";
 import { takeOverFeeds } from "./take-over.ts";
 
 const CACHE_FOLDER = ".breakwater/forks";
@@ -36,13 +40,25 @@ const KEEPER_CAPITAL = 10n ** 14n;
 
 export type System = Awaited<ReturnType<typeof openSystem>>;
 
+interface Run {
+  readonly folder: string;
+  readonly port: number;
+  /** With these, the source is not asked. */
+  readonly answers?: SavedAnswers | undefined;
+  /** Is told what the run rests on, each time that more of it is known. Such a run can be replayed. */
+  readonly onInputs?: (source: Source, parameters: Parameters | null) => void;
+}
+
+export const countRequests = ({ requests }: Source): string =>
+  `${several(requests, "request")} to the source so far.`;
+
 /**
  * Opens the source, makes `folder` anew and the working directory, and runs the action on the deployed system. Rejects as soon
  * as the source fails.
  */
 export async function withSystem<Result>(
   options: ForkOptions,
-  place: { readonly folder: string; readonly port: number },
+  place: Run,
   action: (system: System) => Promise<Result>,
 ): Promise<Result> {
   const home = resolve();
@@ -54,20 +70,37 @@ export async function withSystem<Result>(
 
   if (own !== undefined && !existsSync(own)) throw new DevError(`There is no ${own}: correct its path.`);
 
-  const source = await Source.open(options.fork, options.block, resolve(CACHE_FOLDER));
+  const { answers } = place;
+  const search = {
+    ...options,
+    home,
+    listed: readBorrowers(options.borrowers),
+    isReplay: answers !== undefined,
+  };
+  const source =
+    answers === undefined
+      ? await keepTalking(() => Source.open(options.fork, options.block, resolve(CACHE_FOLDER)))
+      : Source.replay(answers);
   say(`Forking chain ${source.chainId} at block ${count(source.block.number)}.`);
 
   claimFolder(place.folder);
   process.chdir(place.folder);
+  place.onInputs?.(source, null);
 
-  const run = async (): Promise<Result> => action(await openSystem(options, source, home, place.port));
+  const open = (): Promise<System> => openSystem(options, source, search, place);
+  const run = async (): Promise<Result> => action(await keepTalking(open, () => countRequests(source)));
   return Promise.race([source.failure, run()]);
 }
 
-async function openSystem(options: ForkOptions, source: Source, home: string, port: number) {
+async function openSystem(options: ForkOptions, source: Source, search: BorrowerSearch, place: Run) {
   const { script } = options;
+  const { home } = search;
+  if (!search.isReplay)
+    for (const line of describeLimits(await source.readLimits(), source.block.number)) say(line);
+
   const parameters = script === undefined ? await findParameters(options, source, home) : null;
-  const fork = await startFork(source, port);
+  place.onInputs?.(source, parameters);
+  const fork = await startFork(source, place.port, place.onInputs !== undefined);
 
   say(
     `Deploying ${printable(parameters?.file ?? script ?? "")} on the fork, and granting its roles in the owner's name.`,
@@ -79,7 +112,7 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
   requireNamed(options, deployed, deployment, gate?.governor);
 
   const pool = deployment && (await openPool(fork, deployed.recordFile));
-  const book = pool && (await readLoans(pool));
+  const book = pool && (await findLoans(fork, pool, search));
   if (book !== null && deployment?.breakwater.deleverager) await fundKeeper(fork, book);
   const { market, dropped } = await openMarket(fork, deployed, deployment, pool, options);
 
@@ -90,7 +123,7 @@ async function openSystem(options: ForkOptions, source: Source, home: string, po
     ...deployed,
     hasPool: deployment !== null,
     references: Object.fromEntries(references),
-    firstBlock: pool?.firstBlock ?? 0,
+    borrowers: new Map([...(book?.sources ?? [])].map(([id, { accounts }]) => [id, [...accounts.keys()]])),
   };
 
   return {
@@ -161,15 +194,6 @@ function requireNamed(
       `${parameters.file} is not about the ${name} ${wanted}: correct --${name}, or name another file.`,
     );
   }
-}
-
-async function readLoans(pool: ForkPool) {
-  say("Reading the pool's loans.");
-  const book = await pool.readBook();
-
-  const debtUsd = book.loans.reduce((sum, { debt, share = 1 }) => sum + share * usdIn(debt), 0);
-  say(`Found ${several(book.loans.length, "loan")} with ${usd(debtUsd)} of debt.`);
-  return book;
 }
 
 /** The fork cannot move an exchange, so the keeper repays with tokens of its own. */

@@ -1,33 +1,23 @@
 // Takes over the feeds behind a forked pool, and finds out by trial which of its prices each one moves.
 import { dataSlice, id as hashOfText } from "ethers";
-import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
 import { marketOf } from "../../committee/jobs/tripwires/rules.ts";
 import type { Watcher } from "../../committee/jobs/tripwires/watcher.ts";
-import type { Call } from "../../committee/lib/calls.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
-import { ask } from "../../committee/pool/gauge.ts";
 import { candidatesOf } from "../live-pool/history.ts";
-import { PAIR } from "../live-pool/oracles.ts";
 import type { Leg } from "../live-pool/oracles.ts";
 import { watchPool } from "../live-pool/tripwires.ts";
-import { openChain } from "../command-line/chain.ts";
-import { startProgress } from "../command-line/terminal.ts";
-import { serveRpc } from "../local-chain/rpc.ts";
 import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
 import { DevError } from "../local-chain/errors.ts";
 import type { Fork } from "./chain.ts";
-import { copyFeed, encodePush, placeFeed } from "./feeds.ts";
-import { addQuotes, chooseLever, type Asset, type Feed } from "./links.ts";
+import { placeFeed } from "./feeds.ts";
+import { chooseLever, type Asset } from "./links.ts";
 import type { ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
 import type { ForkOptions } from "./options.ts";
-import { toRpcSource } from "./views.ts";
+import { findFormulas, readPrices, requireSamePrices } from "./pool-prices.ts";
+import { replaceAllFeeds } from "./replace-feeds.ts";
 
-/** A trial raises a feed by this factor. Oracles that compare several sources refuse a larger step. */
-const TRIAL_FACTOR = 1.002;
-/** A price that changes by less has only gathered interest. */
-const SAME_PRICE = 1e-4;
 const FEED_DECIMALS = 8;
 
 /** An asset of the pool or of the parameters. */
@@ -95,86 +85,6 @@ function findPanel(
   return { WBTC: findFeed("BTC"), WETH: findFeed("ETH") };
 }
 
-/** Reads each feed from the source, in batches, unless only the fork has it. */
-async function replaceFeeds(
-  fork: Fork,
-  addresses: readonly Hex[],
-  scored: ReadonlySet<Hex>,
-  known: readonly Leg[],
-) {
-  const server = await serveRpc(toRpcSource(fork.source.request.bind(fork.source)), 0);
-  const { at: ofSource } = await (await openChain(`http://127.0.0.1:${server.port}`, undefined)).pin();
-  const { at: ofFork } = await fork.reader.pin();
-  const tell = startProgress(addresses.length);
-  const feeds: Feed[] = [];
-  const legs = [...known];
-
-  for (const [place, address] of addresses.entries()) {
-    const isOfSource = (await fork.source.request("eth_getCode", [address])) !== "0x";
-    // A feed moves by its own history, and the pool may read another one than the models.
-    const isMoving =
-      scored.has(address) || known.some(({ feed, quote }) => feed === address && quote === "USD");
-    const copy = await copyFeed(address, isMoving, fork.source.block.time, isOfSource ? ofSource : ofFork);
-    tell(addresses.length - place, "Reading the feeds' history");
-    if (copy === null) continue;
-
-    await placeFeed(fork, address, copy);
-    feeds.push({ address, start: Number(copy.rounds.at(-1)?.answer), closes: copy.closes });
-
-    // A peg can be scored by a rate that the pool does not read.
-    const [, base, quote] = PAIR.exec(copy.description) ?? [];
-    if (base !== undefined && quote !== undefined && !/USD$/i.test(copy.description))
-      legs.push({ feed: address, base, quote: quote.toUpperCase() });
-  }
-
-  await server.close();
-  return new Map(addQuotes(feeds, legs).map((feed) => [feed.address, feed]));
-}
-
-/** The pool's price of each asset, after a call that is then taken back. */
-export async function readPrices({ found }: ForkPool, at: PinnedReader, before: readonly Call[] = []) {
-  const answers = await ask([[...before, ...found.assets.flatMap(({ price }) => price.calls)]], at);
-
-  return new Map(found.assets.map(({ asset, price }) => [asset, price.read(answers)]));
-}
-
-/** By token, the feeds that raise the pool's price of it. */
-async function findDrivers(
-  fork: Fork,
-  pool: ForkPool,
-  feeds: readonly Feed[],
-): Promise<ReadonlyMap<Hex, Feed[]>> {
-  const { block, at } = await fork.reader.pin();
-  const before = await readPrices(pool, at);
-  const drivers = new Map([...before.keys()].map((token) => [token, [] as Feed[]]));
-
-  for (const feed of feeds) {
-    const round = { answer: BigInt(Math.round(feed.start * TRIAL_FACTOR)), updatedAt: block.timestamp };
-    const after = await readPrices(pool, at, [encodePush(feed.address, [round])]);
-
-    for (const [token, price] of before)
-      if ((after.get(token) ?? NaN) > price * (1 + SAME_PRICE)) drivers.get(token)?.push(feed);
-  }
-
-  return drivers;
-}
-
-/** Rejects if the pool no longer prices an asset as it did with the real feeds. */
-function requireSamePrices(
-  pool: ForkPool,
-  before: ReadonlyMap<Hex, number>,
-  after: ReadonlyMap<Hex, number>,
-): void {
-  for (const { token, name } of pool.known) {
-    const price = before.get(token) ?? NaN;
-    if (!(price > 0) || Math.abs((after.get(token) ?? NaN) / price - 1) < SAME_PRICE) continue;
-
-    throw new DevError(
-      `The pool's oracle asks the feed of ${name} for more than its rounds, so the fork cannot take that feed over. This pool cannot be forked yet.`,
-    );
-  }
-}
-
 /** What nodes would see of the named reference prices on the real chain. */
 function watchReferences(fork: Fork, pool: ForkPool, candidates: readonly Candidate[]): Promise<Watcher> {
   const sources = candidates.map(
@@ -238,31 +148,33 @@ export async function takeOverFeeds(
   const watcher = pool && (await watchReferences(fork, pool, candidates));
   const pricesBefore = pool && (await readPrices(pool, (await fork.reader.pin()).at));
   const now = await fork.now();
-  const addresses = [...new Set([...primary, ...candidates.flatMap(({ secondFeeds }) => secondFeeds)])];
+  const addresses = new Set([...primary, ...candidates.flatMap(({ secondFeeds }) => secondFeeds)]);
 
   const legs: readonly Leg[] = [
     { feed: panel.WETH, base: "ETH", quote: "USD" },
     ...(pool?.known.flatMap(({ oracle }) => oracle.legs) ?? []),
     { feed: panel.WBTC, base: "BTC", quote: "USD" },
   ];
-  const feeds = await replaceFeeds(fork, addresses, scored, legs);
+  const { feeds, listTraced } = await replaceAllFeeds(fork, pool, addresses, scored, legs);
 
   await fork.mineAt((await fork.now()) + 1);
   if (pool && pricesBefore)
     requireSamePrices(pool, pricesBefore, await readPrices(pool, (await fork.reader.pin()).at));
-  const driversOf =
-    pool &&
-    (await findDrivers(
-      fork,
-      pool,
-      [...feeds.values()].filter(({ address }) => primary.has(address)),
-    ));
+
+  const traced = new Set(candidates.flatMap(({ token }) => listTraced(token)));
+  const tried = [...feeds.values()].filter(({ address }) => primary.has(address) || traced.has(address));
+  const formulas = pool && (await findFormulas(fork, pool, tried));
 
   const assets: Asset[] = [];
   for (const candidate of candidates) {
     const { symbol, token, secondFeeds } = candidate;
     const own = (candidate.scored && feeds.get(candidate.scored)) ?? null;
-    const drivers = driversOf?.get(token) ?? (own === null || pool !== null ? [] : [own]);
+    const formula = formulas?.get(token);
+    const drivers = formula?.factors ?? (own === null || pool !== null ? [] : [own]);
+    const checks = listTraced(token)
+      .flatMap((address) => feeds.get(address) ?? [])
+      .filter((feed) => !drivers.includes(feed) && formula?.divisors.includes(feed) !== true)
+      .filter(({ address }) => !primary.has(address));
 
     const standIn = watcher && (await placeStandIn(fork, candidate, watcher, now));
     if (standIn !== null) feeds.set(standIn.address, standIn);
@@ -272,7 +184,8 @@ export async function takeOverFeeds(
       ...working.flatMap((address) => feeds.get(address) ?? []),
       ...(standIn ? [standIn] : []),
     ];
-    assets.push({ symbol, token, drivers, scored: own, references, lever: chooseLever(drivers, own) });
+    const lever = chooseLever(drivers, own);
+    assets.push({ symbol, token, drivers, scored: own, references, checks, formula, lever });
   }
 
   return {

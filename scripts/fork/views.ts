@@ -58,7 +58,7 @@ export function createViews(source: Source) {
     const from = toBlockNumber(filter.fromBlock, Infinity);
     if (from > number) return local.request({ method: "eth_getLogs", params: [filter] });
 
-    const older = (await source.request("eth_getLogs", [filter])) as unknown[];
+    const older = (await source.requestForFork(filter)) as unknown[];
     if (toBlockNumber(filter.toBlock, Infinity) <= number) return older;
 
     const params = [{ ...filter, fromBlock: quantity(number + 1) }];

@@ -32,7 +32,11 @@ export interface Cache {
  * Nothing of the endpoint is stored.
  */
 export async function openCache(folder: string, pool: Hex, { chainId, rpc, signal }: Chain): Promise<Cache> {
-  const path = join(folder, `${chainId}-${pool}`);
+  // A fork of an earlier block must not cost the later readings their search.
+  const usual = join(folder, `${chainId}-${pool}`);
+  const { number: head } = await rpc.head(signal);
+  const path = (readAnchor(`${usual}.json`)?.number ?? 0) > head ? `${usual}-earlier` : usual;
+
   const known = readAnchor(`${path}.json`);
   const holds = known !== undefined && (await rpc.block(BigInt(known.number), signal))?.hash === known.hash;
   const anchor = async ({ number }: Block): Promise<void> => {
@@ -55,7 +59,7 @@ export async function openCache(folder: string, pool: Hex, { chainId, rpc, signa
   } catch (error) {
     const isTaken = (error as { readonly code?: unknown }).code === "STORE_LOCKED";
     const why = isTaken
-      ? "another assess is reading this pool"
+      ? "another command is reading this pool"
       : messageOf(error).replace(/[:.]\s[^:]*$|\.$/, "");
     throw new AssessError(
       `The cache in ${folder} cannot be used (${why}): name another folder with --cache.`,

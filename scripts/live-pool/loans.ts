@@ -3,6 +3,7 @@ import { messageOf } from "../../committee/lib/errors.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/chain/chain-reader.ts";
 import { PROTOCOLS } from "../../committee/pool/protocols.ts";
+import { listDisputed } from "../../committee/pool/reader.ts";
 import type { PoolBook, PoolDeps, Search } from "../../committee/pool/reader.ts";
 import { openSqliteStore } from "../../committee/store/sqlite.ts";
 import type { Chain } from "../command-line/chain.ts";
@@ -13,12 +14,16 @@ import { openCache } from "./cache.ts";
 import type { Cache } from "./cache.ts";
 import { findFirstBlock } from "./first-block.ts";
 import type { KnownPool } from "./protocol.ts";
-import { createTeller, planSearch } from "./search.ts";
+import { USUAL_BUDGET } from "./options.ts";
+import type { SearchOptions } from "./options.ts";
+import { chooseBudget, createTeller, planSearch, readLogSpan } from "./search.ts";
 
 /** Readings in a row that may fail without having found anything new. */
 const TRIES = 2;
-/** A search pauses for a first verdict after this time, and then each time it has run four times as long. */
+/** A search pauses for a first verdict after this time or the usual budget, and then each time it has run four times as long. */
 const [FIRST_VERDICT_MS, LONGER] = [15_000, 4];
+/** If the blocks since the last run take more requests than this, they are searched within the budget. */
+const CATCH_UP_REQUESTS = 50;
 
 export interface Reading {
   readonly book: PoolBook;
@@ -32,7 +37,9 @@ export interface LoansInput {
   readonly found: KnownPool;
   readonly chain: Chain;
   readonly listed: readonly Hex[];
-  readonly options: { readonly cache: string; readonly "from-block": number | undefined };
+  readonly options: SearchOptions;
+  /** Whether the usual budget also ends a search that could finish. */
+  readonly isBrief?: boolean;
   /** Gets the loans that a long search has found so far. */
   readonly onPause?: (reading: Reading) => Promise<void>;
   /** What the user can do where a search cannot find all borrowers. */
@@ -41,16 +48,49 @@ export interface LoansInput {
 }
 
 /** A pool's loans at the newest block: of the listed borrowers, and of those whom a search finds if debt is missing then. */
-export async function readLoans(input: LoansInput): Promise<Reading> {
-  if (input.listed.length === 0) return searchLoans(input);
+export async function readLoans(given: LoansInput): Promise<Reading> {
+  const input = { ...given, chain: countRequests(given.chain) };
+  const search = (listed: readonly Hex[]): Promise<Reading> =>
+    searchLoans({ ...input, listed }).catch((error: unknown) => {
+      if (!(error instanceof ChainError)) throw error;
+      throw new AssessError(
+        `${messageOf(error).replace(/\.$/, "")}. Try again, or ${input.otherWays}.`,
+        error,
+      );
+    });
+  if (input.listed.length === 0) return search([]);
   const byList = await readListed(input);
   if (incompleteIn(byList).length === 0) return byList;
   say("The listed borrowers do not owe all of the pool's debt.");
   const listed = [...byList.book.sources.values()].flatMap(({ accounts }) => [...accounts.keys()]);
-  return searchLoans({ ...input, listed }).catch((error: unknown) => {
+  return search(listed).catch((error: unknown) => {
     if (!(error instanceof AssessError)) throw error;
     return { ...byList, whyNoSearch: error.message };
   });
+}
+
+type CountedInput = LoansInput & { readonly chain: { readonly counted: { requests: number } } };
+
+function countRequests(chain: Chain): CountedInput["chain"] {
+  const counted = { requests: 0 };
+  const count = <Answer>(request: Answer): Answer => {
+    counted.requests += 1;
+    return request;
+  };
+
+  const rpc: Chain["rpc"] = {
+    send: (...request) => count(chain.rpc.send(...request)),
+    call: (...request) => count(chain.rpc.call(...request)),
+    block: (...request) => count(chain.rpc.block(...request)),
+    head: (signal) => count(chain.rpc.head(signal)),
+    close: () => undefined,
+  };
+  const pin: Chain["pin"] = async () => {
+    const { block, at } = await chain.pin();
+    return { block, at: { ...at, reader: rpc } };
+  };
+
+  return { ...chain, rpc, pin, counted };
 }
 
 /** The books whose loans do not add up to their total debt. */
@@ -74,52 +114,82 @@ async function readListed(input: LoansInput): Promise<Reading> {
 }
 
 /** Goes on from what the cache holds. */
-async function searchLoans(input: LoansInput): Promise<Reading> {
-  const { pool, found, chain, listed, options, otherWays, now = () => performance.now() } = input;
+async function searchLoans(input: CountedInput): Promise<Reading> {
+  const { pool, found, chain, options, otherWays } = input;
   const { block: head } = await chain.pin();
   const wanted = options["from-block"];
   if (wanted !== undefined && wanted > head.number)
     throw new AssessError(
       `--from-block is after the chain's newest block, ${head.number}: name an earlier one.`,
     );
+
+  const span = await readLogSpan(chain, head);
+  if (span === 0)
+    throw new AssessError(`The endpoint gives no logs, so no borrower can be searched for: ${otherWays}.`);
+
   const cache = await openCache(options.cache, pool.pool, chain);
   try {
-    if (cache.upTo !== undefined) {
-      say(`Going on from what ${options.cache} holds of this pool.`);
-      await planSearch(found.root, Number(head.number) - cache.upTo, head, chain, otherWays);
-    }
+    if (cache.upTo !== undefined) say(`Going on from what ${options.cache} holds of this pool.`);
     const fromBlock = wanted ?? Number(await findFirstBlock(found, head, chain));
-    const read = readerOf(
-      input,
-      fromBlock,
-      cache,
-      `What was read is kept in ${options.cache}: try again, or ${otherWays}.`,
-    );
-    const wayOut =
-      wanted === undefined ? otherWays : "list them with --borrowers, or name an earlier --from-block";
-    // A first reading searches nothing, and learns how many blocks are left.
-    let blocks = 0;
-    const count = (left: number) => {
-      blocks += left;
-      return false;
-    };
-    let reading = await read({ listed: [], wayOut, goesOn: count });
-    if (blocks > 0) say(await planSearch(found.root, blocks, head, chain, otherWays));
-    for (let [isPaused, ms] = [blocks > 0, FIRST_VERDICT_MS]; isPaused; ms *= LONGER) {
-      const pause = { at: now() + ms, hasCome: false };
-      reading = await read({ listed, wayOut, goesOn: () => !(pause.hasCome ||= now() > pause.at) });
-      isPaused = pause.hasCome;
-      if (isPaused && reading.book.loans.length > 0) await input.onPause?.(reading);
-    }
-    // If stored accounts were at fault, the reader has forgotten them, and reads them again.
-    if (reading.book.disagreeing.length > 0) reading = await read({ listed, wayOut, goesOn: () => true });
+    const advice = `What was read is kept in ${options.cache}: try again, or ${otherWays}.`;
+    const read = readerOf(input, fromBlock, cache, advice);
+    const reading = await searchWithinBudget(input, read, head, span);
+
     // Some endpoints answer for pruned blocks with no logs. Another endpoint must not take these blocks for searched.
-    if (wanted === undefined && incompleteIn(reading).some(({ oldestLogs }) => oldestLogs === undefined))
-      cache.drop();
+    const isUnexplained = incompleteIn(reading).some(
+      ({ oldestLogs, canSearchOn }) => oldestLogs === undefined && canSearchOn !== true,
+    );
+    if (wanted === undefined && isUnexplained) cache.drop();
     return reading;
   } finally {
     cache.store.close();
   }
+}
+
+async function searchWithinBudget(
+  input: CountedInput,
+  read: (search: Search) => Promise<Reading>,
+  head: Block,
+  span: number,
+): Promise<Reading> {
+  const { found, chain, listed, options, otherWays, isBrief = false, now = () => performance.now() } = input;
+  const mostBlocksBehind = CATCH_UP_REQUESTS * span;
+  const wayOut =
+    options["from-block"] === undefined
+      ? otherWays
+      : "list them with --borrowers, or name an earlier --from-block";
+
+  // A first reading searches nothing, and learns how many blocks are left.
+  let blocks = 0;
+  const noteBlocks = (left: number): boolean => {
+    blocks = Math.max(blocks, left);
+    return false;
+  };
+  let reading = await read({ listed, wayOut, mostBlocksBehind, goesOn: noteBlocks });
+
+  const budget = options.requests ?? chooseBudget(blocks, span, isBrief);
+  if (blocks > 0) say(await planSearch(found.root, blocks, head, chain, otherWays, budget));
+
+  const before = chain.counted.requests;
+  const countSpent = (): number => chain.counted.requests - before;
+  const search = { listed, wayOut, mostBlocksBehind };
+
+  for (let length = 1, isPaused = blocks > 0; isPaused; length *= LONGER) {
+    const pause = { at: now() + length * FIRST_VERDICT_MS, hasCome: false };
+    const mostSpent = Math.min(budget, length * USUAL_BUDGET);
+    const goesOn = (): boolean => !(pause.hasCome ||= now() > pause.at || countSpent() >= mostSpent);
+
+    reading = await read({ ...search, goesOn });
+    isPaused = pause.hasCome && countSpent() < budget;
+    if (isPaused && reading.book.loans.length > 0) await input.onPause?.(reading);
+  }
+
+  // If stored accounts were at fault, the reader has forgotten them, and reads them again.
+  const { book } = reading;
+  const suspects = countSpent() < budget ? book.disagreeing : listDisputed(book);
+  if (suspects.length > 0) reading = await read({ ...search, goesOn: () => countSpent() < budget });
+
+  return reading;
 }
 
 /**

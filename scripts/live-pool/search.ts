@@ -1,52 +1,78 @@
-import { ZeroHash } from "ethers";
-import { isRefused, readStretchesBack } from "../../committee/chain/logs.ts";
+// How much a search for borrowers may cost, and what it tells meanwhile.
+import { withSignals } from "../../committee/lib/signals.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/chain/chain-reader.ts";
 import type { Progress } from "../../committee/pool/reader.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { startProgress } from "../command-line/terminal.ts";
-import { AssessError } from "./errors.ts";
 import { count, several } from "../report/words.ts";
+import { USUAL_BUDGET } from "./options.ts";
+import { WIDEST_PROBED_SPAN, findLogSpan, takesLogSpan } from "./probe.ts";
+import type { Ask } from "./probe.ts";
 
-/** Requests for logs that one run may plan: hours at a free key's pace, and more than some keys allow in a day. */
+/** `assess` finishes a search of so many requests unasked: hours at a free key's pace. */
 const MOST_REQUESTS = 30_000;
-/** A search of no more requests needs no exact estimate. */
-const FEW_REQUESTS = 100;
+const WIDER_SPANS = [20_000, 50_000, 100_000, 1_000_000, 5_000_000];
+/** An endpoint that takes longer for a wide range is asked for narrower ones. */
+const WIDE_SPAN_MS = 3_000;
 
-/** What a search through so many blocks takes, in words. Throws a sentence if it cannot finish. */
+/** The endpoint as the probe asks it. A refusal does not count against it. */
+export const askOf =
+  ({ rpc, signal }: Pick<Chain, "rpc" | "signal">): Ask =>
+  (method, params) =>
+    rpc.send(method, params, signal, undefined, true);
+
+async function probeSpan(chain: Chain, head: number): Promise<number> {
+  let span = await findLogSpan(askOf(chain), head);
+  if (span < WIDEST_PROBED_SPAN) return span;
+
+  for (const wider of WIDER_SPANS) {
+    if (span > head) break;
+
+    const timeout = AbortSignal.timeout(WIDE_SPAN_MS);
+    const isTaken = await withSignals([chain.signal, timeout], (signal) =>
+      takesLogSpan(askOf({ ...chain, signal }), head, wider),
+    ).catch((error: unknown) => {
+      if (timeout.aborted) return false;
+      throw error;
+    });
+    if (!isTaken) break;
+    span = wider;
+  }
+
+  return span;
+}
+
+const spans = new WeakMap<Chain["rpc"], Promise<number>>();
+
+/** The blocks of logs that one request gives; 0 if the endpoint gives none. It is asked once. */
+export function readLogSpan(chain: Chain, head: Block): Promise<number> {
+  const span = spans.get(chain.rpc) ?? probeSpan(chain, Number(head.number));
+  spans.set(chain.rpc, span);
+
+  return span;
+}
+
+/** The requests that a search may take unless `--requests` says otherwise. */
+export const chooseBudget = (blocks: number, span: number, isBrief: boolean): number =>
+  isBrief || blocks / span > MOST_REQUESTS ? USUAL_BUDGET : Infinity;
+
+/** What a search through so many blocks takes, in words. */
 export async function planSearch(
-  contract: Hex,
+  _contract: Hex,
   blocks: number,
   head: Block,
-  { rpc, signal }: Chain,
+  chain: Chain,
   otherWays: string,
-) {
-  const nothing = { address: contract, topics: [ZeroHash] };
-  const requestsAt = (span: number) => Math.ceil(blocks / span);
-  let [span, last] = [1, 0];
-  try {
-    // Spans grow until the endpoint refuses one.
-    for await (const { from, to } of readStretchesBack(rpc, nothing, 0n, head.number, signal)) {
-      const size = Number(to - from) + 1;
-      span = Math.max(span, size);
-      if (size === last || requestsAt(span) <= FEW_REQUESTS) break;
-      last = size;
-    }
-  } catch (error) {
-    if (!isRefused(error)) throw error;
-    return "Searching for borrowers in the newest blocks: the endpoint has no older logs.";
-  }
-  const requests = requestsAt(span);
-  if (requests > MOST_REQUESTS) {
-    throw new AssessError(
-      `The search for borrowers was not begun. The endpoint gives the logs of ${several(span, "block")} at a time, so ${several(blocks, "block")} ` +
-        `take ${count(requests)} requests, and a run makes at most ${count(MOST_REQUESTS)}: ${otherWays}.`,
-    );
-  }
-  return (
-    `Searching up to ${several(blocks, "block")} for borrowers, newest first, until the pool's debt is covered: ` +
-    `${several(requests, "request")} at ${several(span, "block")} each. If you interrupt it, the next run goes on from there.`
-  );
+  budget = Infinity,
+): Promise<string> {
+  const span = await readLogSpan(chain, head);
+  const requests = Math.ceil(blocks / span);
+  const cost = `${several(requests, "request")} at ${several(span, "block")} each`;
+
+  return requests <= budget
+    ? `Searching up to ${several(blocks, "block")} for borrowers, newest first, until the pool's debt is covered: ${cost}. If you interrupt it, the next run goes on from there.`
+    : `Finding every borrower would take up to ${cost}. This run searches the newest blocks with ${count(budget)} requests, and the next goes on from there. For more, raise --requests, or ${otherWays}.`;
 }
 
 /** Tells of the search and of the accounts, each at its own pace. A vault begins anew with each market. */

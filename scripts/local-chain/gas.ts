@@ -10,7 +10,7 @@ export const GAS_MONEY = parseEther("10000");
 /** The tip that Hardhat suggests to everybody. The rest of a price of gas is the base fee. */
 const TIP = parseUnits("1", "gwei");
 /** The requests that can make a block. */
-const MINING = new Set(["eth_sendTransaction", "eth_sendRawTransaction", "evm_mine", "hardhat_mine"]);
+export const MINING = new Set(["eth_sendTransaction", "eth_sendRawTransaction", "evm_mine", "hardhat_mine"]);
 
 /**
  * Holds a chain's base fee, which would otherwise fall by an eighth with each of its nearly empty blocks. Returns the function

@@ -1,12 +1,15 @@
 // `breakwater rehearse`: runs each drill on the same fresh deployment, and gives a verdict.
 import { writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { isError } from "ethers";
 import { messageOf } from "../../committee/lib/errors.ts";
-import { printable, say } from "../command-line/terminal.ts";
+import { keepTalking, printable, say } from "../command-line/terminal.ts";
+import { several } from "../report/words.ts";
 import { exitAfter } from "../fork/exit.ts";
 import type { ForkOptions } from "../fork/options.ts";
-import { withSystem } from "../fork/system.ts";
+import type { Parameters } from "../fork/parameters.ts";
+import type { Source } from "../fork/source.ts";
+import { countRequests, withSystem } from "../fork/system.ts";
 import type { System } from "../fork/system.ts";
 import { passCalmDay } from "./drills/calm-day.ts";
 import { passCrash } from "./drills/crash.ts";
@@ -15,7 +18,9 @@ import { takeBackRoles, takeBackValues } from "./drills/removal.ts";
 import { raiseEveryRung } from "./drills/rungs.ts";
 import { stickFeeds, triplePrices } from "./drills/wrong-prices.ts";
 import { toHtml } from "./html.ts";
-import { isolate } from "./stage.ts";
+import { SAVED_FILE, planReplay, saveRun } from "./saved-run.ts";
+import type { Plan } from "./saved-run.ts";
+import { MissedPrice, isolate } from "./stage.ts";
 import { DRILL_NAMES, DRILL_TITLES, notRun } from "./types.ts";
 import type { DrillName, DrillReport, Findings, Report } from "./types.ts";
 import { judge, judgeDrill, toText } from "./verdict.ts";
@@ -35,25 +40,64 @@ const DRILLS: Readonly<Record<DrillName, (system: System) => Promise<Findings>>>
 };
 
 interface Input {
-  readonly options: ForkOptions;
+  readonly run: ForkOptions | { readonly replay: string; readonly script: string | undefined };
+  /** Without any, all are run. */
   readonly drills: readonly DrillName[];
   readonly isJson: boolean;
 }
 
-export function main({ options, drills, isJson }: Input): Promise<never> {
-  return exitAfter(130, async () => {
-    const report = await withSystem(options, { folder: FOLDER, port: 0 }, (system) =>
-      rehearse(system, drills),
-    );
-    const forms = { txt: toText(report), json: `${JSON.stringify(report, null, 2)}\n`, html: toHtml(report) };
+export function main({ run, drills, isJson }: Input): Promise<never> {
+  const home = resolve();
+  let save: (() => void) | undefined;
 
-    // The run's folder is the working directory by now.
-    for (const [ending, text] of Object.entries(forms)) writeFileSync(`report.${ending}`, text);
-    process.stdout.write(isJson ? forms.json : forms.txt);
-    say(`The report is in ${join(FOLDER, "report.html")}, .json and .txt. The next rehearsal replaces them.`);
+  async function carryOut(): Promise<number> {
+    const plan: Plan =
+      "replay" in run
+        ? planReplay(run.replay, run.script, drills)
+        : { options: run, drills: drills.length > 0 ? drills : DRILL_NAMES };
+    const onInputs = (source: Source, parameters: Parameters | null): void => {
+      save = (): void => {
+        saveRun(plan, source, parameters, home);
+      };
+    };
 
+    const place = { folder: FOLDER, port: 0, answers: plan.answers, onInputs };
+    const report = await withSystem(plan.options, place, async (system) => {
+      const { source } = system.fork;
+      const found = await keepTalking(
+        () => rehearse(system, plan.drills),
+        () => countRequests(source),
+      );
+
+      if (plan.answers !== undefined && source.requests > 0)
+        say(
+          `${several(source.requests, "request")} had no saved answer and got a refusal, so this run may differ from the saved one.`,
+        );
+      return found;
+    });
+
+    writeReport(report, isJson);
     return report.outcome === "passed" ? 0 : 1;
+  }
+
+  return exitAfter(130, carryOut, (code) => {
+    if (save === undefined) return;
+
+    save();
+    if (code !== 0)
+      say(
+        `If you think that Breakwater is at fault, attach ${join(FOLDER, SAVED_FILE)} to a bug report. It holds the parameters and the chain's answers, and no URL or key.`,
+      );
   });
+}
+
+function writeReport(report: Report, isJson: boolean): void {
+  const forms = { txt: toText(report), json: `${JSON.stringify(report, null, 2)}\n`, html: toHtml(report) };
+
+  // The run's folder is the working directory by now.
+  for (const [ending, text] of Object.entries(forms)) writeFileSync(`report.${ending}`, text);
+  process.stdout.write(isJson ? forms.json : forms.txt);
+  say(`The report is in ${join(FOLDER, "report.html")}, .json and .txt. The next rehearsal replaces them.`);
 }
 
 async function rehearse(system: System, chosen: readonly DrillName[]): Promise<Report> {
@@ -90,13 +134,24 @@ function describeError(error: unknown): string {
   return cause?.message ?? messageOf(error);
 }
 
-/** A drill that cannot end has shown nothing, so it fails. */
-async function runDrill(system: System, name: DrillName): Promise<Findings> {
-  const start = performance.now();
-  const findings = await isolate(system, () => DRILLS[name](system)).catch((error: unknown) => ({
+/** A drill that cannot end has shown nothing, so it fails. One whose prices the pool did not take says nothing of the policy. */
+function describeEnd(name: DrillName, error: unknown): Findings {
+  if (error instanceof MissedPrice) {
+    const reason = `${error.message} The fork is at fault, and nothing is known about the policy.`;
+    return { ...notRun(reason), caveats: [`"${DRILL_TITLES[name]}" was not run. ${reason}`] };
+  }
+
+  return {
     summary: "The drill could not be finished.",
     failures: [describeError(error).replaceAll(process.cwd(), FOLDER)],
-  }));
+  };
+}
+
+async function runDrill(system: System, name: DrillName): Promise<Findings> {
+  const start = performance.now();
+  const findings = await isolate(system, () => DRILLS[name](system)).catch((error: unknown) =>
+    describeEnd(name, error),
+  );
 
   const seconds = Math.round((performance.now() - start) / 1_000);
   say(

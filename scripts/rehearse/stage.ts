@@ -8,6 +8,7 @@ import { RUNG_NAMES } from "../deploy/schemas/policies.ts";
 import type { Transaction } from "../protocols/drills.ts";
 import { startNodes } from "../fork/clock.ts";
 import type { Clock } from "../fork/clock.ts";
+import { listMissedPrices, readPrices } from "../fork/pool-prices.ts";
 import type { System } from "../fork/system.ts";
 
 export const NO_POOL = "No lending pool is guarded.";
@@ -29,6 +30,22 @@ export async function isolate<Result>(
 
   if (settled.status === "rejected") throw settled.reason;
   return settled.value;
+}
+
+/** The pool has not taken a price that the fork gave it. */
+export class MissedPrice extends Error {}
+
+/** Rejects with `MissedPrice` unless the pool prices each guarded asset as the fork intends. No feed may be wrong on purpose. */
+export async function requireIntendedPrices({ fork, pool, market, deployment }: System): Promise<void> {
+  if (pool === null) return;
+
+  const guarded = new Set(deployment?.breakwater.guarded.map(({ asset }) => lowerHex(asset)));
+  const missed = listMissedPrices(
+    market,
+    market.assets.filter(({ token }) => guarded.has(token)),
+    await readPrices(pool, (await fork.reader.pin()).at),
+  );
+  if (missed.length > 0) throw new MissedPrice(missed.join(" "));
 }
 
 /** Nodes remember what they have signed, so each drill gets new ones. Their logs are kept under `name`. */

@@ -1,5 +1,5 @@
 // An account that uses the forked pool as anybody could: it pledges, borrows, repays and liquidates.
-import { MaxUint256 } from "ethers";
+import { MaxUint256, dataSlice, id as hashOfText } from "ethers";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { NATIVE, tokenAbi } from "../../committee/lib/token.ts";
 import type { Loan } from "../../committee/pool/loan.ts";
@@ -7,6 +7,7 @@ import { usdOf } from "../../committee/pool/reader.ts";
 import type { Priced } from "../../committee/pool/reader.ts";
 import { usd as formatUsd } from "../report/words.ts";
 import type { Lender, SharedMarket, Transaction, UserCalls, VaultLender } from "../protocols/drills.ts";
+import type { Asset } from "../fork/links.ts";
 import type { System } from "../fork/system.ts";
 import { LENDING_PROTOCOLS } from "../protocols/table.ts";
 
@@ -160,6 +161,18 @@ export async function openTester(system: System, address = system.fork.accounts.
       return pledgedUsd;
     },
 
+    /** Takes a loan of this size against what was pledged, in the first asset that the pool lends. */
+    async borrow(collateral: Hex, usd: number): Promise<void> {
+      for (const market of isVault ? listMarketsOf(lender, collateral) : [lender])
+        for (const asset of priced.filter((one) => one.asset !== collateral)) {
+          const call = market.borrow(asset.asset, toUnits(usd, asset), address);
+          if (call === null || !(await works(call))) continue;
+
+          await fork.sendAs(address, call);
+          return;
+        }
+    },
+
     /**
      * Says what a vault has left to borrow against a frozen collateral; null if nothing. The tester's loan cannot show a sum
      * that is smaller than its collateral, although a smaller borrower would gain by taking it.
@@ -220,4 +233,13 @@ export async function openTester(system: System, address = system.fork.accounts.
       return true;
     },
   };
+}
+
+/** Each asset gets a holder of its own, so that a loan rests on that asset alone. */
+export async function openHolder(system: System, asset: Asset) {
+  const address = dataSlice(hashOfText(`A holder of ${asset.token}`), 12);
+  await system.fork.fund(address);
+  const tester = await openTester(system, address);
+
+  return { asset, address: address as Hex, tester, pledgedUsd: (await tester?.pledge(asset.token)) ?? null };
 }

@@ -3,6 +3,7 @@ import { aSource, deployAaveWithLoans, deployAssets } from "../fixtures/fork/aSo
 import type { Source } from "../fixtures/fork/aSource.ts";
 import { aWorkplace } from "../fixtures/fork/aWorkplace.ts";
 import type { Workplace } from "../fixtures/fork/aWorkplace.ts";
+import { measurePublicChains } from "./public-chains.ts";
 
 const LOANS = 2_000;
 /** More than one request for logs may span. */
@@ -59,7 +60,7 @@ async function measureCommand(
 const divide = (one: Cost, other: Cost): number => Number((one.seconds / other.seconds).toFixed(2));
 
 /** Everything is compiled before. The rehearsal has a folder of its own, so it begins without a cache and without a draft. */
-export async function measureFork(): Promise<object> {
+async function measureGeth(): Promise<object> {
   const source = await aSource();
   const ofDev = aWorkplace();
   const ofRehearsal = aWorkplace();
@@ -84,3 +85,8 @@ export async function measureFork(): Promise<object> {
     ofRehearsal.remove();
   }
 }
+
+export const measureFork = async (): Promise<object> => ({
+  ...(await measurePublicChains()),
+  ...(await measureGeth()),
+});

@@ -1,3 +1,4 @@
+import { ChainError } from "../../../committee/chain/errors.ts";
 import type { PoolConfig } from "../../../committee/config.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -21,12 +22,15 @@ import { AssessError } from "../../live-pool/errors.ts";
 import type { Asset, Subject } from "../subject.ts";
 import { familyOf, seriesOf } from "../../market-data/symbols.ts";
 import { count, listed, moment } from "../../report/words.ts";
-import { readBorrowers } from "./borrowers.ts";
+import { readBorrowers } from "../../live-pool/borrowers.ts";
 import { candidatesOf, openHistory } from "../../live-pool/history.ts";
 import type { Found } from "../../live-pool/history.ts";
 import { readLoans } from "../../live-pool/loans.ts";
 import type { Reading } from "../../live-pool/loans.ts";
 import { linkBehind, oracleInWords } from "../../live-pool/oracles.ts";
+import { describeAbilities, probeEndpoint } from "../../live-pool/probe.ts";
+import { askOf } from "../../live-pool/search.ts";
+import { say } from "../../command-line/terminal.ts";
 import { readListings, requirePool } from "../../live-pool/protocol.ts";
 import type { Known, KnownPool } from "../../live-pool/protocol.ts";
 import { readTripwires } from "../../live-pool/tripwires.ts";
@@ -34,6 +38,9 @@ import { flagWriteOffs } from "./write-offs.ts";
 
 /** Prices that are older than the loans by more are flagged. */
 const FRESH_S = 6 * HOUR_S;
+
+/** Of a pool with six reserves. */
+const PRICE_REQUESTS = 400;
 
 const OTHER_WAYS =
   "list the borrowers with --borrowers, name another endpoint, or judge only recent borrowers with --from-block (docs/assess.md)";
@@ -70,6 +77,7 @@ export async function readChain(
         `There is no contract at ${pool} on chain ${chain.chainId}: check --pool and --rpc.`,
       );
     const found = await requirePool(pool, at);
+    await sayAbilities(chain, block);
     const survey = { chain, pool, found, options, known: await readListings(found, at) };
     checkSettings(
       survey.known.map((one) => assetOf(one, undefined, options)),
@@ -91,9 +99,24 @@ export async function readChain(
     return await withPrices(
       await readLoans({ ...input, onPause: async (reading) => onPause?.(await withPrices(reading)) }),
     );
+  } catch (error) {
+    if (!(error instanceof ChainError) || error.code !== "NO_ENDPOINT") throw error;
+    throw new AssessError(
+      `${error.message.replace(/\.$/, "")}. Run this again when the endpoint answers, or name another with --rpc: a search for borrowers goes on where it was.`,
+      error,
+    );
   } finally {
     chain.rpc.close();
   }
+}
+
+async function sayAbilities(chain: Chain, head: Block): Promise<void> {
+  const abilities = await probeEndpoint(askOf(chain), Number(head.number));
+  const ofState = abilities.hasOldState ? "" : " Without old state, old bad debt cannot be told from new.";
+
+  say(
+    `${describeAbilities(abilities)}${ofState} Prices and tripwires take about ${PRICE_REQUESTS} requests.`,
+  );
 }
 
 const assetOf = (

@@ -1,5 +1,4 @@
 // Makes one feed of the pool wrong at a time, lets the tripwires react, and then borrows against the overpriced asset.
-import { dataSlice, id as hashOfText } from "ethers";
 import { listed } from "../../report/words.ts";
 import { printable, say } from "../../command-line/terminal.ts";
 import type { Clock } from "../../fork/clock.ts";
@@ -7,9 +6,9 @@ import { awaitFreeze } from "../../fork/freeze.ts";
 import type { Reaction } from "../../fork/freeze.ts";
 import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
-import { readPrices } from "../../fork/take-over.ts";
-import { openTester } from "../tester.ts";
-import { isolate, withNodes } from "../stage.ts";
+import { readPrices } from "../../fork/pool-prices.ts";
+import { openHolder } from "../tester.ts";
+import { isolate, requireIntendedPrices, withNodes } from "../stage.ts";
 
 export interface Fault {
   readonly name: string;
@@ -43,15 +42,6 @@ export interface Trial {
 const readPoolPrices = async ({ fork, pool }: System): Promise<ReadonlyMap<string, number>> =>
   pool === null ? new Map() : readPrices(pool, (await fork.reader.pin()).at);
 
-/** Each asset gets a holder of its own, so that a loan rests on that asset alone. */
-async function openHolder(system: System, asset: Asset) {
-  const address = dataSlice(hashOfText(`A holder of ${asset.token}`), 12);
-  await system.fork.fund(address);
-  const tester = await openTester(system, address);
-
-  return { asset, tester, pledgedUsd: (await tester?.pledge(asset.token)) ?? null };
-}
-
 /**
  * @param assets They share a feed, so they go wrong together.
  * @param clock Null where no rule can notice the fault, so that no node needs to run.
@@ -72,6 +62,7 @@ async function tryFault(
   const awaitBlocks = async (some: readonly Asset[]): Promise<Reaction> =>
     clock === null ? { frozen: new Map(), tripped: new Map() } : awaitFreeze(system, clock, some);
 
+  await requireIntendedPrices(system);
   const before = await readPoolPrices(system);
   for (const asset of assets) market.setWrong(asset, fault.reported);
   market.move(assets, fault.worth);
@@ -85,7 +76,7 @@ async function tryFault(
   const isUndone = frozen.size > 0 && (await holders[0]?.tester?.reopenSharedBorrowing()) === true;
   const restored = isUndone ? await awaitBlocks([...frozen.keys()]) : null;
 
-  return Promise.all(
+  const trials = await Promise.all(
     holders.map(async ({ asset, tester, pledgedUsd }) => ({
       symbol: asset.symbol,
       isBlind: !seen.has(asset.token),
@@ -98,13 +89,20 @@ async function tryFault(
       exposure: frozen.has(asset) ? ((await tester?.describeExposure(asset.token)) ?? null) : null,
     })),
   );
+
+  // A pool has refused a wrong price only if it takes the right one.
+  for (const asset of assets) market.setWrong(asset, null);
+  await market.passTo((await fork.now()) + 1);
+  await requireIntendedPrices(system);
+
+  return trials;
 }
 
 /** The nodes' own word on which assets no rule can judge. */
 const findSeen = (system: System, name: string): Promise<ReadonlySet<string>> =>
   isolate(system, () =>
     withNodes(system, name, async (clock) => {
-      const { assets } = await clock.committee.awaitLooks(await clock.mine(true));
+      const { assets } = await clock.committee.awaitLooks(await clock.mine());
       return new Set(assets.flatMap(({ asset, isBlind }) => (isBlind === false ? asset : [])));
     }),
   );

@@ -4,7 +4,7 @@ import { percent } from "../../../committee/lib/words.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import { readRung } from "../../fork/freeze.ts";
 import type { System } from "../../fork/system.ts";
-import { readTerms } from "../stage.ts";
+import { readTerms, requireIntendedPrices } from "../stage.ts";
 import type { Terms } from "../stage.ts";
 import type { Course } from "../types.ts";
 
@@ -58,17 +58,20 @@ async function readHour(system: System, deployment: OpenDeployment, market: Guar
 }
 
 /** The same histories, with the present hour at their end. */
-export const addHour = (
+export async function addHour(
   system: System,
   deployment: OpenDeployment,
   histories: readonly History[],
-): Promise<readonly History[]> =>
-  Promise.all(
+): Promise<readonly History[]> {
+  await requireIntendedPrices(system);
+
+  return Promise.all(
     histories.map(async ({ market, hours }) => ({
       market,
       hours: [...hours, await readHour(system, deployment, market)],
     })),
   );
+}
 
 export const beginHistories = (system: System, deployment: OpenDeployment): Promise<readonly History[]> =>
   addHour(

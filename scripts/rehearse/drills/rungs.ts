@@ -1,15 +1,18 @@
 // Raises each rung of each asset, and tries to liquidate and to repay real loans under it.
 import { readOptionalViews } from "../../../committee/chain/views.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
+import type { Hex } from "../../../committee/lib/hex.ts";
 import { healthOf } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
 import { PROTOCOLS } from "../../../committee/pool/protocols.ts";
 import { listDisputed } from "../../../committee/pool/reader.ts";
+import type { PoolBook } from "../../../committee/pool/reader.ts";
 import { listed, several } from "../../report/words.ts";
 import { RUNG_NAMES } from "../../deploy/schemas/policies.ts";
+import { describeCoverage } from "../../fork/loans.ts";
 import type { ForkPool } from "../../fork/loans.ts";
 import type { System } from "../../fork/system.ts";
-import { openTester } from "../tester.ts";
+import { openHolder, openTester } from "../tester.ts";
 import type { LoanTrial } from "../tester.ts";
 import { NO_POOL, NO_READER, RUNG_WORDS, isolate, listLadders, raise } from "../stage.ts";
 import { notRun } from "../types.ts";
@@ -21,6 +24,8 @@ const LEAST_HEALTH = 1.001;
 /** The pool is asked about so many loans under each rung. */
 const MOST_ASKED = 100;
 const MOST_NAMED = 8;
+/** Some pools refuse a smaller loan. */
+const OWN_LOAN_USD = 2_000;
 
 /** For each pair of an asset and a side, the first loan that has it. */
 function pickSample(loans: readonly Loan[]): readonly { readonly loan: Loan; readonly debt: number }[] {
@@ -71,10 +76,39 @@ const mergeRows = (rows: readonly (readonly string[])[]): readonly (readonly str
     ...(alike[0]?.slice(1) ?? []),
   ]);
 
+const listSound = ({ loans }: PoolBook): readonly Loan[] =>
+  loans.filter((loan) => healthOf(loan) >= LEAST_HEALTH).toSorted((a, b) => healthOf(a) - healthOf(b));
+
+/** One against each collateral. */
+async function openOwnLoans(system: System, pool: ForkPool): Promise<PoolBook> {
+  const borrowers: Hex[] = [];
+
+  for (const asset of system.market.assets) {
+    const { address, tester, pledgedUsd } = await openHolder(system, asset);
+    if (pledgedUsd === null || pledgedUsd === 0) continue;
+
+    await tester?.borrow(asset.token, Math.min(OWN_LOAN_USD, pledgedUsd / 4));
+    borrowers.push(address);
+  }
+
+  return pool.readBook(borrowers);
+}
+
+function describeOrigin(book: PoolBook, isOwn: boolean): readonly string[] {
+  if (isOwn)
+    return ["No sound loan of the pool was found, so the drill opened its own: one against each collateral."];
+
+  const coverage = describeCoverage(book);
+  return coverage === null ? [] : [`The loans that were found owe ${coverage}.`];
+}
+
 export async function raiseEveryRung(system: System): Promise<Findings> {
-  const { deployment, pool, book } = system;
+  const { deployment, pool, book: found } = system;
   if (deployment === null) return notRun(NO_POOL);
-  if (pool === null || book === null) return notRun(NO_READER);
+  if (pool === null || found === null) return notRun(NO_READER);
+
+  const isOwn = listSound(found).length === 0 && listDisputed(found).length === 0;
+  const book = isOwn ? await openOwnLoans(system, pool) : found;
 
   const [disputed] = listDisputed(book);
   if (disputed !== undefined) {
@@ -82,15 +116,13 @@ export async function raiseEveryRung(system: System): Promise<Findings> {
     return { summary: "Breakwater misreads this pool, so no loan can be judged.", failures: [failure] };
   }
 
-  const tester = await openTester(system);
+  const tester = await openTester({ ...system, book });
   const ladders = await listLadders(deployment);
-  const sound = book.loans
-    .filter((loan) => healthOf(loan) >= LEAST_HEALTH)
-    .toSorted((a, b) => healthOf(a) - healthOf(b));
+  const sound = listSound(book);
   if (tester === null) return notRun("The rehearsal cannot yet repay or liquidate a loan of this protocol.");
   if (ladders.every(({ rungs }) => rungs.length === 0))
     return notRun("No policy of the guardian uses a rung.");
-  if (sound.length === 0) return notRun("The pool has no sound loan.");
+  if (sound.length === 0) return notRun("No sound loan was found, and the drill could open none.");
 
   const trials: LoanTrial[] = [];
   for (const { loan, debt } of pickSample(sound)) trials.push(...(await tester.prepareTrial(loan, debt)));
@@ -142,7 +174,7 @@ export async function raiseEveryRung(system: System): Promise<Findings> {
   );
   const whatWasAsked =
     PROTOCOLS[pool.found.protocol].healthOf === undefined
-      ? `The pool has ${several(sound.length, "sound loan")}, and cannot be asked about their health.`
+      ? `The drill had ${several(sound.length, "sound loan")}, and the pool cannot be asked about their health.`
       : `The pool was asked about the ${several(asked.length, "sound loan")} closest to liquidation, of ${sound.length}.`;
 
   return {
@@ -152,6 +184,7 @@ export async function raiseEveryRung(system: System): Promise<Findings> {
         : `Under each of ${several(rows.length, "rung")}, sound loans stayed sound${isPauseStopping ? ". They could be repaid under every rung but a pause" : " and could be repaid"}.`,
     failures,
     notes: [
+      ...describeOrigin(book, isOwn),
       `${whatWasAsked} Real calls tried to liquidate and to repay ${trials.length}: for each asset, the weakest loan that holds it and the weakest that owes it.`,
       ...(repayable.length < trials.length
         ? [`${trials.length - repayable.length} of these could not be repaid even without a restriction.`]

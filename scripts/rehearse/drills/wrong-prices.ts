@@ -71,7 +71,8 @@ function describeFailures(trial: Trial): readonly string[] {
 function summarise(trials: readonly Trial[], fault: Fault): string {
   const name = (some: readonly Trial[]): string => listed(some.map(({ symbol }) => symbol));
   const frozen = trials.filter(({ blocks }) => blocks !== null);
-  const blind = trials.filter(({ isBlind }) => isBlind);
+  const refused = trials.filter((trial) => trial.overpricing === null && isContained(trial));
+  const blind = trials.filter((trial) => trial.isBlind && !refused.includes(trial));
   const slowest = Math.max(...frozen.map(({ blocks }) => blocks ?? 0));
 
   return [
@@ -79,6 +80,7 @@ function summarise(trials: readonly Trial[], fault: Fault): string {
     frozen.length === 0
       ? "Nothing was frozen."
       : `The nodes froze ${name(frozen)} within ${several(slowest, "block")}.`,
+    ...(refused.length === 0 ? [] : [`The pool's own oracle refused the wrong price of ${name(refused)}.`]),
     ...(blind.length === 0
       ? []
       : [
@@ -201,7 +203,9 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
       trials,
       market.assets.filter(({ symbol }) => trials.every((trial) => trial.symbol !== symbol)),
     ),
-    ...(trials.every(({ isBlind, blocks }) => isBlind && blocks === null) && { isNotRun: true }),
+    ...(trials.every((trial) => trial.isBlind && trial.blocks === null && !isContained(trial)) && {
+      isNotRun: true,
+    }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Contract, parseEther } from "ethers";
+import { BaseContract, parseEther } from "ethers";
 import { network } from "hardhat";
 import { delegationOf, powerOf } from "../../../app/wallet.ts";
 import { readGovernor, readVote, voteOf } from "../../../committee/page/vote.ts";
@@ -60,7 +60,7 @@ describe("A proposal at Venus, whose vault keeps the votes", () => {
       deployer: staker,
       guardian: staker,
     });
-    const reviewer = await aReviewer(connection, new Contract(await governor.getAddress(), []));
+    const reviewer = await aReviewer(connection, new BaseContract(await governor.getAddress(), []));
     await governor.getFunction("propose")([holder], [0], [""], ["0x"], "# Nothing", 1);
     await connection.networkHelpers.mine(3);
 

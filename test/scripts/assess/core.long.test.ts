@@ -89,6 +89,7 @@ describe("npx breakwater assess on an Aave with the reserves of Ethereum Core", 
     const methods = new Set(endpoint.asked.map(({ method }) => method));
     expect([
       "eth_chainId",
+      "eth_getBalance",
       "eth_getCode",
       "eth_getBlockByNumber",
       "eth_call",

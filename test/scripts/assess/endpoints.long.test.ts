@@ -69,11 +69,12 @@ describe("The borrowers of Core, on a chain as long as Ethereum", function () {
     expect(served.logs).to.be.below(100);
   });
 
-  it("are not searched where that cannot finish", async () => {
-    const { loans, words, logs } = await read(TEN_BLOCKS);
+  it("are searched within a budget where that cannot finish", async () => {
+    const { loans, words, logs } = await read(TEN_BLOCKS, "--requests", "40");
     expect(loans).to.equal(null);
-    expect(words).to.match(/was not begun.* 10 blocks at a time.* 1,04\d,\d{3} requests.* --borrowers/);
-    expect(logs).to.be.below(30);
+    expect(said.join("")).to.match(/1,04\d,\d{3} requests at 10 blocks each.* with 40 requests/);
+    expect(words).to.match(/run this again to search on.* --borrowers.* holders of the debt tokens 0x/);
+    expect(logs).to.be.within(40, 60);
   });
 
   it("are not taken for none where the endpoint has no old logs", async () => {
@@ -97,10 +98,12 @@ describe("The borrowers of Core, on a chain as long as Ethereum", function () {
     expect(await read(PROVIDERS.unlimited, ...list)).to.include({ loans: borrowers.length, words: "" });
     const { loans, words, logs } = await read(TEN_BLOCKS, ...list);
     expect(loans).to.equal(borrowers.length - 1);
-    expect(words).to.match(
-      /^The borrowers of \$[\d,]+ of .* add them to --borrowers\. The search .* was not begun/,
-    );
-    expect(logs).to.be.below(30);
+    expect(words).to.match(/^The borrowers of \$[\d,]+ of .* run this again to search on/);
+    expect(logs).to.be.below(200);
+
+    const withoutLogs = await read({ oldestLogs: Infinity }, ...list);
+    expect(withoutLogs.loans).to.equal(borrowers.length - 1);
+    expect(withoutLogs.words).to.match(/add them to --borrowers\..* The endpoint gives no logs/);
     expect(said.join("")).to.include("The listed borrowers do not owe all of the pool's debt.");
   });
 

@@ -1,9 +1,9 @@
-import { NOBODY } from "../../../committee/chain/logs.ts";
-import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Hex } from "../../../committee/lib/hex.ts";
-import { readPieces } from "../../market-data/file.ts";
-import { AssessError } from "../../live-pool/errors.ts";
-import { count } from "../../report/words.ts";
+import { NOBODY } from "../../committee/chain/logs.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { Hex } from "../../committee/lib/hex.ts";
+import { readPieces } from "../market-data/file.ts";
+import { AssessError } from "./errors.ts";
+import { count } from "../report/words.ts";
 
 /** An address as explorers write it, as Postgres does, without a prefix, or padded as in a log's topic. A hash is none. */
 const ADDRESS = /(?:0x|\\x|(?<![\da-z]))(?:0{24})?([\da-f]{40})(?![\da-z])/gi;

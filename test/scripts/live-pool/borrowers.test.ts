@@ -2,8 +2,8 @@ import { writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { getAddress, id, toBeHex, zeroPadValue } from "ethers";
-import { readBorrowers } from "../../../scripts/assess/chain/borrowers.ts";
-import { aFolder, refusalOf } from "./assessing.ts";
+import { readBorrowers } from "../../../scripts/live-pool/borrowers.ts";
+import { aFolder, refusalOf } from "../assess/assessing.ts";
 
 const [ONE, TWO] = [`0x${"ab".repeat(20)}`, `0x00${"c7".repeat(19)}`];
 const HASH = id("a transaction");
