@@ -231,7 +231,9 @@ async function simulate(
   const grants = await readGrants(contracts, held, gainers, run);
   const gainedVotes = input.votesAt ? await readGainedVotes(input.votesAt, own, gainers, run) : 0n;
   const moved = [...balances.map(({ token }) => token), ...paid].filter((one) => one !== input.votesAt);
-  const gainedTokens = input.votesAt ? await readGainedTokens(moved, gainers, run) : [];
+  // At Venus, what is staked has counted as votes already.
+  const holders = gainers.filter((one) => one !== input.votesAt);
+  const gainedTokens = input.votesAt ? await readGainedTokens(moved, holders, run) : [];
   const events = await readEvents(plain, own, at);
   const bookOf = async (pool: Hex) => (block === undefined ? null : readBook(pool, block, at.signal));
   const loans = await readLoans(markets, changes, run, bookOf);

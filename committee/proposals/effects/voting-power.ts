@@ -41,10 +41,10 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const moves = here.filter(
     ({ money }) => money && (snapshot.assets[money.token]?.pays ?? money.token) === token,
   );
-  const minted = moves.filter(({ kind, to }) => kind === "mint" && (to === null || !isOwn(to, snapshot)));
+  const minted = here.filter(({ kind, to }) => kind === "mint" && (to === null || !isOwn(to, snapshot)));
   const delegated = listDelegators(effects, snapshot).map((holder) => countHeld(holder, moves, snapshot));
 
-  const said = countLeaving(token, here, snapshot) + countTokens(minted, snapshot) + sum(delegated);
+  const said = countLeaving(token, here, snapshot) + countVotes(minted, token, snapshot) + sum(delegated);
   const votes = larger(said, countMoved(token, snapshot) + countPromised(token, here, snapshot));
   const severity = GRAVE * ramp(ratio(votes, quorum), ...HANDED_OVER);
   if (severity === 0 && delegated.length === 0) return [];
@@ -80,7 +80,7 @@ function countVotes(effects: readonly Effect[], token: Hex, snapshot: ProposalSn
 /** What others gain in the simulation, in votes and in shares. It sees only some accounts, so the DAO's own loss is the least. */
 function countMoved(token: Hex, snapshot: ProposalSnapshot): bigint {
   const { gainedVotes = 0n, gainedTokens = [], balances = [] } = snapshot.simulation ?? {};
-  const gained = gainedTokens.map(({ token: held, amount }) => toVotes(amount, held, snapshot));
+  const gained = gainedTokens.map(({ token: held, amount }) => countIn(amount, held, token, snapshot));
   const lost = [...Map.groupBy(balances, (one) => one.token)].map(([held, own]) =>
     countIn(sum(own.map(({ before, after }) => before - (after ?? 0n))), held, token, snapshot),
   );

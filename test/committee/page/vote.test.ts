@@ -6,6 +6,7 @@ import { readGovernor, readVote, voteOf } from "../../../committee/page/vote.ts"
 import { MIN_DELAY, percentOfVotes } from "../../fixtures/deployGovernance.ts";
 import { deployGovernorOfKind } from "../../fixtures/deployGovernorOfKind.ts";
 import { aReviewer } from "../../scripts/proposals/aReviewer.ts";
+import { call } from "../proposals/aProposal.ts";
 import { NEVER } from "../proposals/chain/aChainOfLogs.ts";
 import { inSeconds, networkHelpers, openRpc, take } from "../proposals/chain/aReadDao.ts";
 
@@ -39,7 +40,7 @@ describe("A proposal whose only snapshot is from before its vote", () => {
 });
 
 describe("A proposal at Venus, whose vault keeps the votes", () => {
-  it("counts a staker's power and delegates in the vault, and shows votes in the token's decimals", async () => {
+  it("counts a staker's power and delegates in the vault, and sums the unstaked tokens that a proposal pays", async () => {
     const connection = await network.create();
     const { ethers, provider } = connection;
     const staker = await ethers.provider.getSigner(0);
@@ -52,7 +53,7 @@ describe("A proposal at Venus, whose vault keeps the votes", () => {
     await token.approve(vault, stake);
     await vault.deposit(stake);
 
-    const { governor } = await deployGovernorOfKind({
+    const { governor, timelock } = await deployGovernorOfKind({
       connection,
       kind: { version: "venus", clock: "blocks" },
       token: await vault.getAddress(),
@@ -71,5 +72,24 @@ describe("A proposal at Venus, whose vault keeps the votes", () => {
 
     await staker.sendTransaction(delegationOf(vote.token!, holder.address));
     expect(await vault.getCurrentVotes(holder)).to.equal(stake);
+
+    // Half of Venus's quorum comes from the treasury, and half from a function that no node can decode.
+    const half = parseEther("300000");
+    const source = await ethers.deployContract("FickleSource");
+    for (const payer of [await timelock.getAddress(), source]) await token.mint(payer, 10n * half);
+    const { why } = await reviewer.reviewDraft(
+      [
+        {
+          target: await token.getAddress(),
+          data: token.interface.encodeFunctionData("transfer", [holder.address, half]),
+        },
+        {
+          target: await source.getAddress(),
+          data: call("reward(address,address,uint256)", token.target, holder.address, half),
+        },
+      ],
+      "# A grant",
+    );
+    expect(why.join(" ")).to.contain("100 % of the quorum");
   });
 });

@@ -80,7 +80,7 @@ describe("Venus with pivots, on a chain like BNB Chain behind a free endpoint", 
     const ofAssess = await open({ quota: 40 });
     const assessed = await ofAssess.place.run("assess", "--rpc", ofAssess.endpoint.url, ...pool.options);
     expect(assessed).to.include({ code: 1, stdout: "" });
-    expect(assessed.stderr).to.contain("Run this again when the endpoint answers");
+    expect(assessed.stderr).to.match(/nothing left for today\. .*again/);
 
     const { place, fork } = await open({ quota: 40 });
     const { code, stderr } = await place.run("rehearse", ...fork);

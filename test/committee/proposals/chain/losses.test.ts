@@ -420,6 +420,16 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     }
   });
 
+  it("count with their part if shares are minted to others", async () => {
+    const { dao, euro, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    await dao.token.connect(dao.whale).transfer(euro, dao.percent(20));
+    const mint = act(euro, "mint(address,uint256)", thief, (await euro.totalSupply()) / 10n);
+
+    const { why, does } = await reviewer.reviewDraft([mint], TEXT);
+
+    expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+  });
+
   for (const getter of ["totalAssets", "totalSupply"] as const)
     it(`may all stand behind a few shares if the vault does not answer ${getter}`, async () => {
       const { vault, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
