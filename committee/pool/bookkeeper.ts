@@ -160,7 +160,8 @@ class Bookkeeper<Pool, Account> implements BookReader<Pool, Account> {
     const updateBook = async () => (known.size > inBook ? readBook() : book);
 
     for (let [stretches, nextLook] = [1, 1]; this.#unsearched.count > 0; stretches++) {
-      if (search?.goesOn(this.#unsearched.count) === false) return { ...(await updateBook()), isEarly: true };
+      if (search?.goesOn(this.#unsearched.count, this.#unsearched.skippedCount) === false)
+        return { ...(await updateBook()), isEarly: true };
 
       const next = await older.next().catch((error: unknown) => this.#endSearch(error, survey, signal));
       if (next === null || next.done === true) break;

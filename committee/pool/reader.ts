@@ -65,7 +65,7 @@ export interface Search {
   /** Then no event is read. Nothing tells what a reorg changes, so the store must be thrown away afterwards. */
   readonly isListOnly?: boolean;
   /** Asked before each request for older events. A later reading goes on where this one stopped. */
-  readonly goesOn: (blocksLeft: number) => boolean;
+  readonly goesOn: (blocksLeft: number, skippedBlocks?: number) => boolean;
   /** If what is stored is older, every stored account is read again, and the blocks since are left to the search. */
   readonly mostBlocksBehind?: number;
   /** What the user can do about borrowers that were not found. */

@@ -37,6 +37,11 @@ export class UnsearchedBlocks {
     return this.ranges.reduce((sum, [from, to]) => sum + Number(to - from) + 1, 0);
   }
 
+  /** Those of them that lie between two readings. */
+  get skippedCount(): number {
+    return this.#listSkipped().reduce((sum, [from, to]) => sum + Number(to - from) + 1, 0);
+  }
+
   /** For a pool of which nothing is stored. */
   beginAt(block: bigint): void {
     this.#oldest.put(new Map([[this.#pool, block + 1n]]));

@@ -87,7 +87,8 @@ async function searchSource({ source }: Fork, pool: ForkPool, search: BorrowerSe
   const chain = await openChain(`http://127.0.0.1:${server.port}`, undefined, FORK_TIMEOUT_MS);
   const options = { ...search, cache: resolve(home, search.cache) };
   const input = { pool: pool.entry, found: pool.found, chain, listed, options, otherWays: OTHER_WAYS };
-  const { book } = await readLoans({ ...input, isBrief: true }).finally(server.close);
+  const { book, whyNoSearch } = await readLoans({ ...input, isBrief: true }).finally(server.close);
+  if (whyNoSearch !== undefined) say(whyNoSearch);
 
   const largest = book.loans.toSorted((a, b) => countDebt(b) - countDebt(a)).slice(0, MOST_LOANS);
   const canSearchOn = [...book.sources.values()].some((one) => one.canSearchOn);

@@ -2,11 +2,13 @@
 import { readAllLogs } from "../../committee/chain/logs.ts";
 import type { LogQuery, RawLog } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
+import { WIDEST_PROBED_SPAN } from "../live-pool/probe.ts";
 import type { Cache } from "./cache.ts";
 import type { AskSource } from "./source-endpoint.ts";
 
 /** A wider query goes to the source as it is. If that refuses it, the reader asks for less, as it would anywhere. */
-export const MOST_PAGES = 5;
+const MOST_PAGES = 5;
 /** Where a request gives fewer blocks, the fork's nodes get only the logs of so many requests, as from a pruned node. */
 const NARROW_SPAN = 1_000;
 const NARROW_PAGES = 10;
@@ -22,7 +24,20 @@ interface Anchor {
   readonly hash: string;
 }
 
-export const isNarrow = (span: number): boolean => span < NARROW_SPAN;
+export interface LogFilter extends Partial<LogQuery> {
+  readonly fromBlock?: string;
+  readonly toBlock?: string;
+  readonly blockHash?: string;
+}
+
+/** The number in a block's tag. Names such as "latest" mean the newest block. */
+export const toBlockNumber = (tag: unknown, newest: number): number =>
+  tag === "earliest" ? 0 : typeof tag === "string" && tag.startsWith("0x") ? Number(tag) : newest;
+
+/** As a node refuses a request. */
+export const refuse = (message: string): Error => Object.assign(new Error(message), { code: -32_000 });
+
+const isNarrow = (span: number): boolean => span < NARROW_SPAN;
 
 /** The oldest block whose logs the fork serves. A node looks back for days, which must not cost a request for every few blocks. */
 export const findOldestLogs = (span: number, head: number): number =>
@@ -46,7 +61,7 @@ async function anchorPages(ask: AskSource, cache: Cache, finalBlock: number): Pr
  * block, so that all answers of a run stand together.
  * @param pageBlocks No more than the source gives at once.
  */
-export function openLogs(ask: AskSource, cache: Cache, head: Anchor, pageBlocks: number) {
+function openPages(ask: AskSource, cache: Cache, head: Anchor, pageBlocks: number) {
   const finalBlock = head.number - FINAL_DEPTH;
   let anchored: Promise<void> | undefined;
 
@@ -83,5 +98,58 @@ export function openLogs(ask: AskSource, cache: Cache, head: Anchor, pageBlocks:
       pages.push(await readPage(query, page));
 
     return pages.flat().filter(({ blockNumber }) => Number(blockNumber) >= from && Number(blockNumber) <= to);
+  };
+}
+
+interface LogSource {
+  readonly cache: Cache;
+  readonly head: Anchor;
+  readonly ask: AskSource;
+  /** Sends a query as it is, and keeps its answer. */
+  readonly readKept: (filter: object) => Promise<unknown>;
+  /** The blocks that the source gives at once. */
+  readonly readSpan: () => Promise<number>;
+}
+
+export function openLogs({ cache, head, ask, readKept, readSpan }: LogSource) {
+  let readPages: ReturnType<typeof openPages> | undefined;
+
+  /** @param widest The most blocks that are read in pages. */
+  async function find(filter: LogFilter, widest?: number): Promise<unknown> {
+    const { address, topics = [], blockHash } = filter;
+    if (blockHash !== undefined) return readKept(filter);
+
+    const from = toBlockNumber(filter.fromBlock, head.number);
+    const to = Math.min(toBlockNumber(filter.toBlock, head.number), head.number);
+    if (from > to) return [];
+
+    const span = await readSpan();
+    if (address === undefined || to - from >= (widest ?? (isNarrow(span) ? 0 : MOST_PAGES * span))) {
+      // The probe tries only some spans, and the next larger one is up to five times as wide.
+      if (span < WIDEST_PROBED_SPAN && to - from >= 5 * span) throw refuse("The block range is too wide.");
+
+      return readKept({ address, topics, fromBlock: quantity(from), toBlock: quantity(to) });
+    }
+
+    readPages ??= openPages(ask, cache, head, span);
+    return readPages({ address, topics }, from, to).catch((error: unknown) => {
+      throw refuse(messageOf(error));
+    });
+  }
+
+  return {
+    find,
+
+    /** As the fork's nodes and commands get them. */
+    async findForFork(filter: LogFilter): Promise<unknown> {
+      const span = await readSpan();
+      if (!isNarrow(span) || filter.blockHash !== undefined) return find(filter);
+
+      const oldest = findOldestLogs(span, head.number);
+      if (toBlockNumber(filter.fromBlock, Infinity) < oldest)
+        throw refuse(`pruned history: the fork has no logs before block ${oldest}`);
+
+      return find(filter, Infinity);
+    },
   };
 }

@@ -2,11 +2,9 @@
 import { createHash } from "node:crypto";
 import { ZeroHash, toBeHex } from "ethers";
 import { ChainError } from "../../committee/chain/errors.ts";
-import type { LogQuery } from "../../committee/chain/logs.ts";
 import { quantity } from "../../committee/chain/rpc.ts";
 import { isTooMuch } from "../../committee/chain/slot.ts";
 import { messageOf } from "../../committee/lib/errors.ts";
-import { WIDEST_PROBED_SPAN } from "../live-pool/probe.ts";
 import { count } from "../report/words.ts";
 import { DevError } from "../local-chain/errors.ts";
 import { openCache, openSavedCache } from "./cache.ts";
@@ -15,7 +13,8 @@ import { probeSource } from "./limits.ts";
 import type { Limits } from "./limits.ts";
 import { openSourceEndpoint } from "./source-endpoint.ts";
 import type { AskSource } from "./source-endpoint.ts";
-import { MOST_PAGES, findOldestLogs, isNarrow, openLogs } from "./logs.ts";
+import { openLogs, refuse, toBlockNumber } from "./logs.ts";
+import type { LogFilter } from "./logs.ts";
 
 /** The place of the block among the parameters of each method that reads state. */
 export const BLOCK_PLACES: Readonly<Partial<Record<string, number>>> = {
@@ -38,12 +37,6 @@ interface RawBlock {
   readonly baseFeePerGas?: string;
 }
 
-export interface LogFilter extends Partial<LogQuery> {
-  readonly fromBlock?: string;
-  readonly toBlock?: string;
-  readonly blockHash?: string;
-}
-
 /** All that a source has answered about one block. */
 export interface SavedAnswers {
   readonly chainId: number;
@@ -54,15 +47,9 @@ export interface SavedAnswers {
 
 const UNSAVED = "The saved answers lack this request.";
 
-const refuse = (message: string): Error => Object.assign(new Error(message), { code: -32_000 });
-
 /** An answer as it is kept. An error has the form of JSON-RPC's. */
 type Outcome =
   { readonly result: unknown } | { readonly error: { code: number; message: string; data?: unknown } };
-
-/** The number in a block's tag. Names such as "latest" mean the newest block. */
-export const toBlockNumber = (tag: unknown, newest: number): number =>
-  tag === "earliest" ? 0 : typeof tag === "string" && tag.startsWith("0x") ? Number(tag) : newest;
 
 const hashText = (text: string): string => createHash("sha256").update(text).digest("hex");
 
@@ -78,6 +65,7 @@ export class Source {
     readonly baseFee: bigint;
   };
   readonly cache: Cache;
+  readonly logs: ReturnType<typeof openLogs>;
   /** Rejects with a `DevError` as soon as the source can no longer serve the fork. */
   readonly failure: Promise<never>;
   /** The slots that were asked for one by one, so far. */
@@ -91,7 +79,6 @@ export class Source {
   readonly #refusalScope: string;
   readonly #pending = new Map<string, Promise<Outcome>>();
   #limits: Promise<Limits> | undefined;
-  #readLogs: ReturnType<typeof openLogs> | undefined;
   #fail: (error: DevError) => void = () => undefined;
 
   private constructor(url: string, ask: AskSource, chainId: number, raw: RawBlock, cache: Cache) {
@@ -105,6 +92,14 @@ export class Source {
       return ask(method, params);
     };
     this.#refusalScope = hashText(`${hash} ${url}`);
+
+    this.logs = openLogs({
+      cache,
+      head: this.block,
+      ask: (method, params) => this.#askOrFail(method, params),
+      readKept: (filter) => this.#read("eth_getLogs", [filter]),
+      readSpan: async () => (await this.readLimits()).logSpan,
+    });
 
     this.failure = new Promise((_, reject) => (this.#fail = reject));
     this.failure.catch(() => undefined);
@@ -134,7 +129,7 @@ export class Source {
     const ask = (): Promise<never> =>
       Promise.reject(new ChainError("RPC_REFUSED", UNSAVED, { tooMuch: false }));
     const source = new Source("", ask, chainId, block, openSavedCache(rows));
-    source.cache.put(source.#refusalScope, limits === null ? [] : [["limits", limits]]);
+    if (limits !== null) source.#keepLimits(limits);
 
     return source;
   }
@@ -146,19 +141,25 @@ export class Source {
     return { chainId: this.chainId, block: this.#raw, limits, rows: this.cache.list(this.block.hash) };
   }
 
-  /** Each endpoint is probed once for a block. */
+  /** Each endpoint is probed once for a block. One that gave no logs may only have failed, so it is probed in each run. */
   readLimits(): Promise<Limits> {
     const probe = async (): Promise<Limits> => {
+      const known = this.cache.get(this.#refusalScope, "limits") as Limits | undefined;
+      if (known !== undefined && known.logSpan > 0) return known;
+
       const limits = await probeSource(this.#ask, this.block.number).catch((error: unknown) => {
         throw this.#interrupt(error);
       });
-
-      this.cache.put(this.#refusalScope, [["limits", limits]]);
+      this.#keepLimits(limits);
       return limits;
     };
 
-    const known = this.cache.get(this.#refusalScope, "limits") as Limits | undefined;
-    return (this.#limits ??= known === undefined ? probe() : Promise.resolve(known));
+    return (this.#limits ??= probe());
+  }
+
+  #keepLimits(limits: Limits): void {
+    this.cache.put(this.#refusalScope, [["limits", limits]]);
+    this.#limits = Promise.resolve(limits);
   }
 
   /** As `request`, for a reader with a cache and a budget of its own: logs are not paged, and calls are not kept. */
@@ -169,18 +170,6 @@ export class Source {
     return this.#askOrFail(method, pinned).catch((error: unknown) => {
       throw refuse(messageOf(error));
     });
-  }
-
-  /** The logs as the fork's nodes and commands get them. */
-  async requestForFork(filter: LogFilter): Promise<unknown> {
-    const { logSpan } = await this.readLimits();
-    if (!isNarrow(logSpan) || filter.blockHash !== undefined) return this.#findLogs(filter);
-
-    const oldest = findOldestLogs(logSpan, this.block.number);
-    if (toBlockNumber(filter.fromBlock, Infinity) < oldest)
-      throw refuse(`pruned history: the fork has no logs before block ${oldest}`);
-
-    return this.#findLogs(filter, Infinity);
   }
 
   /** Answers as a node would whose newest block is the fork's. Blocks come without their transactions. */
@@ -201,7 +190,7 @@ export class Source {
         return this.#readHeader(method, quantity(asked));
       }
       case "eth_getLogs":
-        return this.#findLogs(first as LogFilter);
+        return this.logs.find(first as LogFilter);
       default:
         return this.#readState(method, params);
     }
@@ -211,34 +200,6 @@ export class Source {
     const block = (await this.#read(method, [name, false])) as RawBlock | null;
 
     return block === null || Number(block.number) > this.block.number ? null : { ...block, transactions: [] };
-  }
-
-  /** @param widest The most blocks that are read in pages. */
-  async #findLogs(filter: LogFilter, widest?: number): Promise<unknown> {
-    const { number } = this.block;
-    const { address, topics = [], blockHash } = filter;
-    if (blockHash !== undefined) return this.#read("eth_getLogs", [filter]);
-
-    const from = toBlockNumber(filter.fromBlock, number);
-    const to = Math.min(toBlockNumber(filter.toBlock, number), number);
-    if (from > to) return [];
-
-    const { logSpan } = await this.readLimits();
-    if (address === undefined || to - from >= (widest ?? (isNarrow(logSpan) ? 0 : MOST_PAGES * logSpan))) {
-      // The probe tries only some spans, and the next larger one is up to five times as wide.
-      if (logSpan < WIDEST_PROBED_SPAN && to - from >= 5 * logSpan)
-        throw refuse("The block range is too wide.");
-
-      return this.#read("eth_getLogs", [
-        { address, topics, fromBlock: quantity(from), toBlock: quantity(to) },
-      ]);
-    }
-
-    const ask: AskSource = (name, params) => this.#askOrFail(name, params);
-    this.#readLogs ??= openLogs(ask, this.cache, this.block, logSpan);
-    return this.#readLogs({ address, topics }, from, to).catch((error: unknown) => {
-      throw refuse(messageOf(error));
-    });
   }
 
   async #readState(method: string, params: readonly unknown[]): Promise<unknown> {

@@ -3,8 +3,10 @@ import { ZeroHash } from "ethers";
 import { quantity } from "../../committee/chain/rpc.ts";
 import type { RpcSource } from "../local-chain/rpc.ts";
 import { createPrefetcher } from "./prefetch.ts";
-import { BLOCK_PLACES, toBlockNumber } from "./source.ts";
-import type { LogFilter, Source } from "./source.ts";
+import { toBlockNumber } from "./logs.ts";
+import type { LogFilter } from "./logs.ts";
+import { BLOCK_PLACES } from "./source.ts";
+import type { Source } from "./source.ts";
 
 /** Hardhat applies no other chain's rules to this one. */
 const PLAIN_CHAIN = 31_337;
@@ -58,7 +60,7 @@ export function createViews(source: Source) {
     const from = toBlockNumber(filter.fromBlock, Infinity);
     if (from > number) return local.request({ method: "eth_getLogs", params: [filter] });
 
-    const older = (await source.requestForFork(filter)) as unknown[];
+    const older = (await source.logs.findForFork(filter)) as unknown[];
     if (toBlockNumber(filter.toBlock, Infinity) <= number) return older;
 
     const params = [{ ...filter, fromBlock: quantity(number + 1) }];

@@ -161,35 +161,41 @@ async function searchWithinBudget(
 
   // A first reading searches nothing, and learns how many blocks are left.
   let blocks = 0;
-  const noteBlocks = (left: number): boolean => {
+  let skippedBlocks = 0;
+  const noteBlocks = (left: number, skipped = 0): boolean => {
     blocks = Math.max(blocks, left);
+    skippedBlocks = Math.max(skippedBlocks, skipped);
     return false;
   };
   let reading = await read({ listed, wayOut, mostBlocksBehind, goesOn: noteBlocks });
 
-  const budget = options.requests ?? chooseBudget(blocks, span, isBrief);
+  const budget = options.requests ?? (isBrief ? USUAL_BUDGET : chooseBudget(blocks, skippedBlocks, span));
   if (blocks > 0) say(await planSearch(found.root, blocks, head, chain, otherWays, budget));
 
-  const before = chain.counted.requests;
-  const countSpent = (): number => chain.counted.requests - before;
-  const search = { listed, wayOut, mostBlocksBehind };
+  let spent = 0;
+
+  /** Each reading first reads again what is known. That is no part of the search, so it does not count. */
+  function searchUntil(isOver: () => boolean): Promise<Reading> {
+    let counted: number | undefined;
+    const goesOn = (): boolean => {
+      spent += chain.counted.requests - (counted ?? chain.counted.requests);
+      counted = chain.counted.requests;
+      return spent < budget && !isOver();
+    };
+
+    return read({ listed, wayOut, mostBlocksBehind, goesOn });
+  }
 
   for (let length = 1, isPaused = blocks > 0; isPaused; length *= LONGER) {
     const pause = { at: now() + length * FIRST_VERDICT_MS, hasCome: false };
-    const mostSpent = Math.min(budget, length * USUAL_BUDGET);
-    const goesOn = (): boolean => !(pause.hasCome ||= now() > pause.at || countSpent() >= mostSpent);
-
-    reading = await read({ ...search, goesOn });
-    isPaused = pause.hasCome && countSpent() < budget;
+    reading = await searchUntil(() => (pause.hasCome ||= now() > pause.at || spent >= length * USUAL_BUDGET));
+    isPaused = pause.hasCome && spent < budget;
     if (isPaused && reading.book.loans.length > 0) await input.onPause?.(reading);
   }
 
   // If stored accounts were at fault, the reader has forgotten them, and reads them again.
-  const { book } = reading;
-  const suspects = countSpent() < budget ? book.disagreeing : listDisputed(book);
-  if (suspects.length > 0) reading = await read({ ...search, goesOn: () => countSpent() < budget });
-
-  return reading;
+  const suspects = spent < budget ? reading.book.disagreeing : listDisputed(reading.book);
+  return suspects.length > 0 ? searchUntil(() => false) : reading;
 }
 
 /**

@@ -53,9 +53,19 @@ export function readLogSpan(chain: Chain, head: Block): Promise<number> {
   return span;
 }
 
-/** The requests that a search may take unless `--requests` says otherwise. */
-export const chooseBudget = (blocks: number, span: number, isBrief: boolean): number =>
-  isBrief || blocks / span > MOST_REQUESTS ? USUAL_BUDGET : Infinity;
+/** Besides logs, a search reads the accounts that it finds, and now and then tries a wider range. */
+const OVERHEAD = 1.25;
+
+/**
+ * The requests that a search may take unless `--requests` says otherwise.
+ * @param skippedBlocks Those since an earlier run, which may be all that is missing.
+ */
+export function chooseBudget(blocks: number, skippedBlocks: number, span: number): number {
+  if (blocks / span <= MOST_REQUESTS) return Infinity;
+
+  const toCatchUp = skippedBlocks / span;
+  return USUAL_BUDGET + (toCatchUp <= MOST_REQUESTS ? Math.ceil(OVERHEAD * toCatchUp) : 0);
+}
 
 /** What a search through so many blocks takes, in words. */
 export async function planSearch(

@@ -18,7 +18,7 @@ import { takeBackRoles, takeBackValues } from "./drills/removal.ts";
 import { raiseEveryRung } from "./drills/rungs.ts";
 import { stickFeeds, triplePrices } from "./drills/wrong-prices.ts";
 import { toHtml } from "./html.ts";
-import { SAVED_FILE, planReplay, saveRun } from "./saved-run.ts";
+import { SAVED_FILE, planReplay, prepareSaving } from "./saved-run.ts";
 import type { Plan } from "./saved-run.ts";
 import { MissedPrice, isolate } from "./stage.ts";
 import { DRILL_NAMES, DRILL_TITLES, notRun } from "./types.ts";
@@ -56,9 +56,7 @@ export function main({ run, drills, isJson }: Input): Promise<never> {
         ? planReplay(run.replay, run.script, drills)
         : { options: run, drills: drills.length > 0 ? drills : DRILL_NAMES };
     const onInputs = (source: Source, parameters: Parameters | null): void => {
-      save = (): void => {
-        saveRun(plan, source, parameters, home);
-      };
+      save = prepareSaving(plan, source, parameters, home);
     };
 
     const place = { folder: FOLDER, port: 0, answers: plan.answers, onInputs };
@@ -137,8 +135,10 @@ function describeError(error: unknown): string {
 /** A drill that cannot end has shown nothing, so it fails. One whose prices the pool did not take says nothing of the policy. */
 function describeEnd(name: DrillName, error: unknown): Findings {
   if (error instanceof MissedPrice) {
-    const reason = `${error.message} The fork is at fault, and nothing is known about the policy.`;
-    return { ...notRun(reason), caveats: [`"${DRILL_TITLES[name]}" was not run. ${reason}`] };
+    const reason = `${error.message} The fork is at fault, so nothing is known about the policy from then on.`;
+    const caveats = [`"${DRILL_TITLES[name]}" was not run to its end. ${reason}`];
+
+    return { ...notRun(reason), failures: error.failures, caveats };
   }
 
   return {

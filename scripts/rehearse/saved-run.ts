@@ -53,15 +53,18 @@ export interface Plan {
   readonly answers?: SavedAnswers;
 }
 
-/** @param home The folder in which the user called the command. */
-export function saveRun(
+/**
+ * Returns what saves the run once it is over. The parameters are read now, because their file may be edited meanwhile.
+ * @param home The folder in which the user called the command.
+ */
+export function prepareSaving(
   { options, drills }: Plan,
   source: Source,
   parameters: Parameters | null,
   home: string,
-): void {
+): () => void {
   const { pool, governor, feed, second, script } = options;
-  const saved = {
+  const inputs = {
     version: 1,
     pool,
     governor,
@@ -73,10 +76,11 @@ export function saveRun(
       name: basename(parameters.file),
       text: readFileSync(resolve(home, parameters.file), "utf8"),
     },
-    answers: source.save(),
   };
 
-  writeFileSync(SAVED_FILE, gzipSync(JSON.stringify(saved)));
+  return () => {
+    writeFileSync(SAVED_FILE, gzipSync(JSON.stringify({ ...inputs, answers: source.save() })));
+  };
 }
 
 function readSaved(file: string): z.infer<typeof savedSchema> {

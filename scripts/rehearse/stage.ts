@@ -33,16 +33,35 @@ export async function isolate<Result>(
 }
 
 /** The pool has not taken a price that the fork gave it. */
-export class MissedPrice extends Error {}
+export class MissedPrice extends Error {
+  /** What the drill had found before. That stands. */
+  failures: readonly string[] = [];
+}
 
-/** Rejects with `MissedPrice` unless the pool prices each guarded asset as the fork intends. No feed may be wrong on purpose. */
-export async function requireIntendedPrices({ fork, pool, market, deployment }: System): Promise<void> {
+/** Runs the action. If a price is missed, the failures up to then go with the error. */
+export async function keepFailures<Result>(
+  action: () => Promise<Result>,
+  listFailures: () => readonly string[] | Promise<readonly string[]>,
+): Promise<Result> {
+  try {
+    return await action();
+  } catch (error) {
+    if (error instanceof MissedPrice) error.failures = await listFailures();
+    throw error;
+  }
+}
+
+/** Rejects with `MissedPrice` unless the pool prices each of these assets that is guarded as the fork intends. No feed may be wrong on purpose. */
+export async function requireIntendedPrices(
+  { fork, pool, market, deployment }: System,
+  assets = market.assets,
+): Promise<void> {
   if (pool === null) return;
 
   const guarded = new Set(deployment?.breakwater.guarded.map(({ asset }) => lowerHex(asset)));
   const missed = listMissedPrices(
     market,
-    market.assets.filter(({ token }) => guarded.has(token)),
+    assets.filter(({ token }) => guarded.has(token)),
     await readPrices(pool, (await fork.reader.pin()).at),
   );
   if (missed.length > 0) throw new MissedPrice(missed.join(" "));

@@ -25,8 +25,8 @@ export function shareSearch(deps: PoolDeps): SharedSearch {
 
   const share = (search: Search): Search => ({
     ...search,
-    goesOn(blocksLeft) {
-      if (!allowed.has(blocksLeft) && !search.goesOn(blocksLeft)) return false;
+    goesOn(blocksLeft, skippedBlocks) {
+      if (!allowed.has(blocksLeft) && !search.goesOn(blocksLeft, skippedBlocks)) return false;
 
       allowed.add(blocksLeft);
       return true;

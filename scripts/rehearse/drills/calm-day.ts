@@ -6,7 +6,7 @@ import { estimateCommitteeGas } from "../../deploy/targets/pool/bill.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
 import type { System } from "../../fork/system.ts";
 import { DAY_HOURS, HOUR_S } from "../../market-data/hours.ts";
-import { NO_POOL, RUNG_WORDS, withNodes } from "../stage.ts";
+import { NO_POOL, RUNG_WORDS, keepFailures, withNodes } from "../stage.ts";
 import { notRun } from "../types.ts";
 import type { Findings } from "../types.ts";
 import {
@@ -63,7 +63,7 @@ async function passDay(system: System, deployment: OpenDeployment) {
   return withNodes(system, "calm-day", async (clock) => {
     const tell = startProgress(DAY_HOURS);
 
-    const gas = await countGas(system, async () => {
+    const passHours = async (): Promise<void> => {
       for (let hour = 1; hour <= DAY_HOURS; hour++) {
         await clock.passHour();
         await clock.keepLedger();
@@ -71,7 +71,13 @@ async function passDay(system: System, deployment: OpenDeployment) {
         histories = await addHour(system, deployment, histories);
         tell(DAY_HOURS - hour, `Hour ${hour} of ${DAY_HOURS}`);
       }
-    });
+    };
+    const listFailures = (): readonly string[] => [
+      ...histories.flatMap(listRestrictions),
+      ...histories.flatMap(describeUnscored),
+    ];
+
+    const gas = await countGas(system, () => keepFailures(passHours, listFailures));
 
     return { histories, costs: { gas, laterDayGas: gas + ofRatings } };
   });

@@ -3,13 +3,14 @@ import { percent } from "../../../committee/lib/words.ts";
 import { listed } from "../../report/words.ts";
 import { say, startProgress } from "../../command-line/terminal.ts";
 import type { OpenDeployment } from "../../deploy/targets/pool/open.ts";
+import type { Clock } from "../../fork/clock.ts";
 import { listReturns } from "../../fork/market.ts";
 import type { Feed } from "../../fork/links.ts";
 import type { HourlyChange } from "../../fork/market.ts";
 import type { System } from "../../fork/system.ts";
 import { reconstruct } from "../../simulation/reconstruct.ts";
 import { loadScenario } from "../../simulation/scenario.ts";
-import { NO_POOL, RUNG_WORDS, withNodes } from "../stage.ts";
+import { NO_POOL, RUNG_WORDS, keepFailures, withNodes } from "../stage.ts";
 import { notRun } from "../types.ts";
 import type { Findings } from "../types.ts";
 import {
@@ -151,25 +152,38 @@ async function passCrashHours(system: System, deployment: OpenDeployment) {
   const worst = changes.slice(...WORST_HOURS);
   let histories = await beginHistories(system, deployment);
 
-  return withNodes(system, "crash", async (clock) => {
+  let prolonged = histories;
+  let lastBlock = 0;
+
+  async function passHour(clock: Clock, change: HourlyChange): Promise<void> {
+    await clock.passHour(change);
+    prolonged = await addHour(system, deployment, prolonged);
+    lastBlock = Number(await system.fork.request("eth_blockNumber"));
+  }
+
+  async function passAll(clock: Clock): Promise<void> {
     const tell = startProgress(changes.length);
     for (const [hour, change] of changes.entries()) {
-      await clock.passHour(change);
-      histories = await addHour(system, deployment, histories);
+      await passHour(clock, change);
       tell(changes.length - hour - 1, `Hour ${hour + 1} of ${changes.length}`);
     }
 
-    let prolonged = histories;
+    histories = prolonged;
     for (const change of [...worst, ...worst]) {
       if (prolonged.flatMap(listIdlePolicies).length === 0) break;
       if (change === worst[0]) say("A policy has not acted yet, so the worst hours come again.");
 
-      await clock.passHour(change);
-      prolonged = await addHour(system, deployment, prolonged);
+      await passHour(clock, change);
     }
+  }
 
-    return { histories, prolonged };
-  });
+  const listFailures = async (): Promise<readonly string[]> => [
+    ...prolonged.flatMap(describeUnscored),
+    ...(await listFalseAlarms(system, deployment, prolonged, lastBlock)),
+  ];
+  await keepFailures(() => withNodes(system, "crash", passAll), listFailures);
+
+  return { histories, prolonged };
 }
 
 /** No price is wrong in the crash, and no peg breaks. */
@@ -177,6 +191,7 @@ async function listFalseAlarms(
   { fork, market: { assets } }: System,
   { breakwater }: OpenDeployment,
   histories: readonly History[],
+  lastBlock = Infinity,
 ): Promise<readonly string[]> {
   const { guardian } = breakwater;
   const orders = await guardian.queryFilter(
@@ -189,7 +204,10 @@ async function listFalseAlarms(
 
     // A price that the fork cannot move is stuck, so a freeze is right there.
     const isMoved = assets.some(({ symbol, lever }) => symbol === market.symbol && lever !== null);
-    if (isMoved && orders.some(({ args }) => args.marketId === market.marketId))
+    if (
+      isMoved &&
+      orders.some(({ args, blockNumber }) => args.marketId === market.marketId && blockNumber <= lastBlock)
+    )
       return `A tripwire froze ${market.symbol}, although its price was right.`;
 
     return !isAboutPrice(market) && listRungs(history).some(({ hour }) => hour > 0)

@@ -8,7 +8,7 @@ import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
 import { readPrices } from "../../fork/pool-prices.ts";
 import { openHolder } from "../tester.ts";
-import { isolate, requireIntendedPrices, withNodes } from "../stage.ts";
+import { MissedPrice, isolate, requireIntendedPrices, withNodes } from "../stage.ts";
 
 export interface Fault {
   readonly name: string;
@@ -62,7 +62,7 @@ async function tryFault(
   const awaitBlocks = async (some: readonly Asset[]): Promise<Reaction> =>
     clock === null ? { frozen: new Map(), tripped: new Map() } : awaitFreeze(system, clock, some);
 
-  await requireIntendedPrices(system);
+  await requireIntendedPrices(system, assets);
   const before = await readPoolPrices(system);
   for (const asset of assets) market.setWrong(asset, fault.reported);
   market.move(assets, fault.worth);
@@ -93,7 +93,7 @@ async function tryFault(
   // A pool has refused a wrong price only if it takes the right one.
   for (const asset of assets) market.setWrong(asset, null);
   await market.passTo((await fork.now()) + 1);
-  await requireIntendedPrices(system);
+  await requireIntendedPrices(system, assets);
 
   return trials;
 }
@@ -107,13 +107,15 @@ const findSeen = (system: System, name: string): Promise<ReadonlySet<string>> =>
     }),
   );
 
+/** `missed` says for which feeds the pool did not take the intended price. Those have no trial. */
 export async function tryEachFeed(
   system: System,
   assets: readonly Asset[],
   fault: Fault,
-): Promise<readonly Trial[]> {
+): Promise<{ readonly trials: readonly Trial[]; readonly missed: readonly string[] }> {
   const seen = await findSeen(system, fault.name);
   const trials: Trial[] = [];
+  const missed = new Set<string>();
 
   for (const [feed, linked] of Map.groupBy(assets, ({ lever }) => lever?.address ?? "")) {
     say(printable(`Making the feed of ${listed(linked.map(({ symbol }) => symbol))} wrong.`));
@@ -121,12 +123,18 @@ export async function tryEachFeed(
     const needsNodes = fault.isSeenAlone || linked.some((asset) => system.market.hasSecondPrice(asset));
     const run = (clock: Clock | null): Promise<readonly Trial[]> =>
       tryFault(system, linked, seen, fault, clock);
-    trials.push(
-      ...(await isolate(system, () =>
-        needsNodes ? withNodes(system, `${fault.name}-${feed}`, run) : run(null),
-      )),
-    );
+
+    try {
+      trials.push(
+        ...(await isolate(system, () =>
+          needsNodes ? withNodes(system, `${fault.name}-${feed}`, run) : run(null),
+        )),
+      );
+    } catch (error) {
+      if (!(error instanceof MissedPrice)) throw error;
+      missed.add(error.message);
+    }
   }
 
-  return trials;
+  return { trials, missed: [...missed] };
 }

@@ -172,12 +172,14 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
     else frozen.push(asset.symbol);
   }
 
-  const trials = await tryEachFeed(system, open, fault);
+  const { trials, missed } = await tryEachFeed(system, open, fault);
   const lender = await openLender(system);
 
   return {
     summary:
-      trials.length === 0 ? "No asset with a guardian's policy can be moved." : summarise(trials, fault),
+      trials.length === 0
+        ? (missed[0] ?? "No asset with a guardian's policy can be moved.")
+        : summarise(trials, fault),
     failures: [
       ...(await listUnprotected(system)),
       ...trials.flatMap(describeFailures),
@@ -198,11 +200,14 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
     ],
     table: { head: ["asset", "frozen", "could still be borrowed"], rows: trials.map(toRow) },
     figures: { trials },
-    caveats: listCaveats(
-      fault,
-      trials,
-      market.assets.filter(({ symbol }) => trials.every((trial) => trial.symbol !== symbol)),
-    ),
+    caveats: [
+      ...listCaveats(
+        fault,
+        trials,
+        market.assets.filter(({ symbol }) => trials.every((trial) => trial.symbol !== symbol)),
+      ),
+      ...missed.map((reason) => `${reason} The fork is at fault there, and not the policy.`),
+    ],
     ...(trials.every((trial) => trial.isBlind && trial.blocks === null && !isContained(trial)) && {
       isNotRun: true,
     }),

@@ -74,7 +74,7 @@ describe("The borrowers of Core, on a chain as long as Ethereum", function () {
     expect(loans).to.equal(null);
     expect(said.join("")).to.match(/1,04\d,\d{3} requests at 10 blocks each.* with 40 requests/);
     expect(words).to.match(/run this again to search on.* --borrowers.* holders of the debt tokens 0x/);
-    expect(logs).to.be.within(40, 60);
+    expect(logs).to.be.within(40, 80);
   });
 
   it("are not taken for none where the endpoint has no old logs", async () => {

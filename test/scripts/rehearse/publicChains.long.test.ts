@@ -47,6 +47,18 @@ describe("Venus with pivots, on a chain like BNB Chain behind a free endpoint", 
       .and.not.match(/the pool's score/i);
   });
 
+  it("is searched further by each run of assess, however small its budget", async () => {
+    const { endpoint, place } = await open();
+    const readRequestsLeft = async (): Promise<number> => {
+      const { stderr } = await place.run("assess", "--rpc", endpoint.url, ...pool.options, "--requests", "5");
+
+      return Number(/up to ([\d,]+) requests/.exec(stderr)?.[1]?.replaceAll(",", ""));
+    };
+
+    const first = await readRequestsLeft();
+    expect(await readRequestsLeft()).to.be.below(first);
+  });
+
   it("is credited with refusing a stuck feed, and the rehearsal can be repeated without a network", async () => {
     const { endpoint, place, fork } = await open();
 
