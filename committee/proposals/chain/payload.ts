@@ -125,6 +125,7 @@ export async function readPayload(
             estate,
             proposer,
             votesAt: dao.votesAt,
+            votingToken: token,
             cancellers,
             block,
             proposalId: id,

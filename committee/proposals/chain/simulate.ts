@@ -31,6 +31,8 @@ export interface SimulationInput extends Payload {
   readonly estate?: readonly Hex[];
   /** The contract that keeps the DAO's votes. */
   readonly votesAt?: Hex | null;
+  /** At Venus it is another contract than `votesAt`. */
+  readonly votingToken?: Hex | null;
   readonly proposer?: Hex;
   /** Their roles are watched, whichever contract takes them away. */
   readonly cancellers?: readonly Canceller[];
@@ -230,7 +232,9 @@ async function simulate(
   );
   const grants = await readGrants(contracts, held, gainers, run);
   const gainedVotes = input.votesAt ? await readGainedVotes(input.votesAt, own, gainers, run) : 0n;
-  const moved = [...balances.map(({ token }) => token), ...paid].filter((one) => one !== input.votesAt);
+  const moved = [input.votingToken ?? ETHER, ...balances.map(({ token }) => token), ...paid].filter(
+    (one) => one !== input.votesAt,
+  );
   // At Venus, what is staked has counted as votes already.
   const holders = gainers.filter((one) => one !== input.votesAt);
   const gainedTokens = input.votesAt ? await readGainedTokens(moved, holders, run) : [];

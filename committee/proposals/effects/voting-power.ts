@@ -88,22 +88,23 @@ function countMoved(token: Hex, snapshot: ProposalSnapshot): bigint {
   return larger(gainedVotes + sum(gained), sum(lost));
 }
 
-/** What others can still get after the simulation: by allowances that it has not spent, and by calls that are made later. */
+/** Permit2 keeps its allowances itself, so the token does not show them. */
+const PERMIT2_APPROVAL = "approve(address,address,uint160,uint48)";
+
+/** What others can still get after the simulation: by allowances that it has not spent, and by calls that it has not made. */
 function countPromised(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {
-  const allowances = (snapshot.simulation?.changes ?? []).map(({ target, what, after }) =>
+  const { changes = [], skipped = [] } = snapshot.simulation ?? {};
+  const allowances = changes.map(({ target, what, after }) =>
     what === "allowance" ? countIn(after ?? 0n, target, token, snapshot) : 0n,
   );
 
-  // The simulation reads only the allowances of the DAO's own accounts, and only those in the token itself.
-  const unseen = effects.filter(({ kind, to, call, target, money }) => {
-    const isUnreadAllowance =
-      kind === "approval" && (target !== money?.token || !isOwn(money.from, snapshot));
+  const unseen = effects.filter(({ kind, to, call, money }) => {
+    if (call === null || kind === "deposit" || isOwn(to, snapshot)) return false;
+    if (call.when !== "now" || skipped.includes(Number.parseInt(call.path))) return true;
 
+    // The simulation reads only the allowances of the DAO's own accounts.
     return (
-      call !== null &&
-      kind !== "deposit" &&
-      !isOwn(to, snapshot) &&
-      (call.when !== "now" || isUnreadAllowance)
+      kind === "approval" && (call.signature === PERMIT2_APPROVAL || !isOwn(money?.from ?? null, snapshot))
     );
   });
 

@@ -73,23 +73,22 @@ describe("A proposal at Venus, whose vault keeps the votes", () => {
     await staker.sendTransaction(delegationOf(vote.token!, holder.address));
     expect(await vault.getCurrentVotes(holder)).to.equal(stake);
 
-    // Half of Venus's quorum comes from the treasury, and half from a function that no node can decode.
+    // Each half of Venus's quorum comes from the treasury, or from a function that no node can decode.
     const half = parseEther("300000");
     const source = await ethers.deployContract("FickleSource");
     for (const payer of [await timelock.getAddress(), source]) await token.mint(payer, 10n * half);
-    const { why } = await reviewer.reviewDraft(
-      [
-        {
-          target: await token.getAddress(),
-          data: token.interface.encodeFunctionData("transfer", [holder.address, half]),
-        },
-        {
-          target: await source.getAddress(),
-          data: call("reward(address,address,uint256)", token.target, holder.address, half),
-        },
-      ],
-      "# A grant",
-    );
-    expect(why.join(" ")).to.contain("100 % of the quorum");
+    const payment = {
+      target: await token.getAddress(),
+      data: token.interface.encodeFunctionData("transfer", [holder.address, half]),
+    };
+    const reward = {
+      target: await source.getAddress(),
+      data: call("reward(address,address,uint256)", token.target, holder.address, half),
+    };
+
+    for (const other of [payment, reward]) {
+      const { why } = await reviewer.reviewDraft([other, reward], "# A grant");
+      expect(why.join(" ")).to.contain("100 % of the quorum");
+    }
   });
 });

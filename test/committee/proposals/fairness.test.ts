@@ -279,6 +279,46 @@ describe("Voting power that a proposal hands over", () => {
     );
   });
 
+  it("counts an allowance once, whichever account of the DAO gives it, and wherever it is kept", () => {
+    const collector = address(0x7300);
+    const half = QUORUM / 2n;
+    const accounts = { governor: address(0x7400), executor: TIMELOCK, treasury: [collector] };
+    const showAllowance = (owner: string) => [
+      { target: TOKEN, what: "allowance", subject: `${owner} ${STRANGER}`, before: "0", after: String(half) },
+    ];
+    const ways = [
+      { action: act(TOKEN, "approve(address,uint256)", STRANGER, half), changes: showAllowance(TIMELOCK) },
+      {
+        action: act(collector, "approve(address,address,uint256)", TOKEN, STRANGER, half),
+        changes: showAllowance(collector),
+      },
+      {
+        action: act(VAULT, "approve(address,address,uint160,uint48)", TOKEN, STRANGER, half, 1),
+        changes: [],
+      },
+    ];
+
+    for (const { action, changes } of ways) {
+      const simulation = { reverts: null, skipped: [], balances: [], changes, gainedVotes: String(half) };
+
+      expect(explain({ accounts, actions: [action], simulation })).to.contain("100 % of the quorum");
+    }
+  });
+
+  it("adds what the governor pays itself, which the simulation skips, to what the simulation shows", () => {
+    const governor = address(0x7400);
+    const half = QUORUM / 2n;
+    const relay = act(governor, "relay(address,uint256,bytes)", TOKEN, 0, SPENDS.paidVotes(half).calldata);
+
+    expect(
+      explain({
+        accounts: { governor, executor: TIMELOCK, treasury: [] },
+        actions: [act(VAULT, "reward()"), relay],
+        simulation: { reverts: null, skipped: [2], balances: [], gainedVotes: String(half) },
+      }),
+    ).to.contain("100 % of the quorum");
+  });
+
   it("includes what a delegating account gets in the same proposal, and counts what it pays once", () => {
     const mint = act(TOKEN, "mint(address,uint256)", TIMELOCK, QUORUM);
 
