@@ -2,7 +2,8 @@
 import { toBeHex } from "ethers";
 import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
-import type { CreatedProposal } from "../proposals/chain/governor-log.ts";
+import { isBeyondSearch } from "../proposals/chain/governor-log.ts";
+import type { CreatedProposal, GovernorHistory } from "../proposals/chain/governor-log.ts";
 import type { Tools } from "../proposals/chain/payload.ts";
 import { listAppointees } from "../proposals/chain/replaced.ts";
 import type { Simulator } from "../proposals/chain/simulate.ts";
@@ -47,6 +48,19 @@ export function judge(
   };
 }
 
+/** A committee reads all of the governor's events, so a review from some of them says that its class may be another. */
+export function notePartialSearch(
+  review: Review,
+  { searchedFrom }: GovernorHistory,
+  lacksVoters = false,
+): Review {
+  if (searchedFrom === undefined) return review;
+
+  const lacking = `${lacksVoters ? "who has voted on this proposal, and " : ""}what the DAO did before`;
+  const sentence = `The governor's events were searched only from block ${searchedFrom} on. The rules do not know ${lacking}, so a committee may give another class.`;
+  return { ...review, unchecked: [...(review.unchecked ?? []), sentence] };
+}
+
 const NO_SIMULATOR: Simulator = Object.assign(() => Promise.resolve(null), { hasFailed: () => false });
 
 /** Reviews the proposal on a later state of its DAO: with that state's count and gate, but without a new simulation. */
@@ -66,6 +80,7 @@ export async function examineProposal(
   const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, { published });
 
   const vote = voteOf(snapshot, governor, marketId);
+  const lacksVoters = isBeyondSearch(proposal, dao.history);
   const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
 
   return async ({ block, at, kind, cancellers, isGateUnknown, history }) => {
@@ -76,6 +91,7 @@ export async function examineProposal(
       (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
-    return judge({ ...live, ...doubt }, snapshot, terms.bands, degraded);
+    const review = judge({ ...live, ...doubt }, snapshot, terms.bands, degraded && !lacksVoters);
+    return notePartialSearch(review, dao.history, lacksVoters);
   };
 }

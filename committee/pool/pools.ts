@@ -24,7 +24,7 @@ export interface PoolBudget {
   readonly clock: Clock;
 }
 
-const TOO_SLOW =
+export const TOO_SLOW =
   "The pool was not read in time. The node goes on reading it; if this lasts, name an endpoint that serves more blocks of logs at once.";
 
 /**
@@ -38,10 +38,14 @@ export function withPools(
 ): SnapshotTaker {
   if (readers.length === 0) return taker;
   const readInTime = async (reader: PoolReader, block: Block, until: AbortSignal): Promise<PoolReading> => {
-    const reading = await reader.read(block, until).catch((error: unknown) => {
-      if (until.aborted && isTimeout(until)) return null;
-      throw error;
-    });
+    const read = () =>
+      reader.read(block, until).catch((error: unknown) => {
+        if (until.aborted && isTimeout(until)) return null;
+        throw error;
+      });
+
+    // A search that has outlasted one round may take days, so no later round waits for it.
+    const reading = budget !== undefined && reader.isSearching?.() === true ? null : await read();
     if (budget !== undefined) reader.pace?.(budget.ms, reading === null);
     return reading ?? { config: reader.config, book: null, depthsUsd: [], problem: TOO_SLOW };
   };
@@ -68,6 +72,8 @@ export interface PoolReader {
   readonly config: PoolConfig;
   /** Rejects only where the signal fires. After a timeout the reading goes on, so that the next one has less to do. */
   readonly read: (...when: Parameters<SnapshotTaker["take"]>) => Promise<PoolReading>;
+  /** Whether a reading is searching old blocks for borrowers. */
+  readonly isSearching?: () => boolean;
   /** See `Turns`. */
   readonly pace?: Turns<PoolReading>["pace"];
   readonly close?: Turns<PoolReading>["close"];
@@ -85,14 +91,22 @@ export interface PoolReaderDeps {
 export function createPoolReaders(deps: PoolReaderDeps): readonly PoolReader[] {
   const { config, rpc, log, clock = systemClock } = deps;
   return config.pools.map((entry) => {
+    let isSearching = false;
+    const read = openPoolReading(entry, deps, ({ blocksLeft }) => {
+      isSearching ||= blocksLeft > 0;
+    });
     const turns = new Turns({
-      read: openPoolReading(entry, deps),
+      read: (block, signal) =>
+        read(block, signal).finally(() => {
+          isSearching = false;
+        }),
       head: (signal) => rpc.head(signal),
       clock,
     });
     return {
       config: entry,
       read: (block, signal) => turns.read(block, signal),
+      isSearching: () => isSearching,
       pace: (budgetMs, wasLate) => {
         if (wasLate) log.warn({ event: "pool.unread", pool: entry.pool, reason: TOO_SLOW }, UNREAD);
         turns.pace(budgetMs, wasLate);
@@ -112,10 +126,12 @@ type ReadingDeps = Pick<PoolReaderDeps, "rpc" | "store" | "log"> & {
 export function openPoolReading(
   entry: PoolConfig,
   { config, rpc, store, log }: ReadingDeps,
+  tell?: (progress: Progress) => void,
 ): PoolReader["read"] {
   const { pool, protocol } = entry;
   const onProgress = (progress: Progress) => {
     log.info({ event: "pool.searched", pool, ...progress }, "Reading a pool's borrowers.");
+    tell?.(progress);
   };
   const kept: KeptLogs = new Map();
   let reader: ReturnType<OpenPool> | null = null;

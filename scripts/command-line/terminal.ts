@@ -61,4 +61,7 @@ export function startProgress(total: number, write = say, now = () => performanc
 }
 
 /** A line of a command's result, on standard output. */
-export const print = (line: string): void => void process.stdout.write(`${line}\n`);
+export function print(line: string): void {
+  saidAt = performance.now();
+  process.stdout.write(`${line}\n`);
+}

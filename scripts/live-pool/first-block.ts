@@ -6,6 +6,7 @@ import { findSnapshotBlock } from "../../committee/chain/rounds.ts";
 import { id } from "ethers";
 import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
+import { findFirstBlockWhere } from "../events/bisect.ts";
 import type { KnownPool } from "./protocol.ts";
 
 /** A chain of so few blocks is searched whole in about one request. */
@@ -32,12 +33,9 @@ async function firstEvent(
 
 /** Needs old state. Some endpoints without it say "no code" instead of refusing, so the block must have the first event too. */
 const byCode: Way = async (protocol, head, chain) => {
-  let [without, within] = [-1n, head.number];
-  while (within - without > 1n) {
-    const middle = (without + within) / 2n;
-    if (await hasCode(chain.rpc, protocol.root, quantity(middle), chain.signal)) within = middle;
-    else without = middle;
-  }
+  const existsAt = (block: bigint) => hasCode(chain.rpc, protocol.root, quantity(block), chain.signal);
+  const within = await findFirstBlockWhere(existsAt, head.number);
+
   return within === 0n ? 0n : firstEvent(protocol, within, within, chain);
 };
 

@@ -6,12 +6,10 @@ import type { Progress } from "../../committee/pool/reader.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { startProgress } from "../command-line/terminal.ts";
 import { count, several } from "../report/words.ts";
-import { USUAL_BUDGET } from "./options.ts";
+import { MOST_REQUESTS, USUAL_BUDGET } from "./options.ts";
 import { WIDEST_PROBED_SPAN, findLogSpan, takesLogSpan } from "./probe.ts";
 import type { Ask } from "./probe.ts";
 
-/** `assess` finishes a search of so many requests unasked: hours at a free key's pace. */
-const MOST_REQUESTS = 30_000;
 const WIDER_SPANS = [20_000, 50_000, 100_000, 1_000_000, 5_000_000];
 /** An endpoint that takes longer for a wide range is asked for narrower ones. */
 const WIDE_SPAN_MS = 3_000;

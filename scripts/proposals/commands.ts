@@ -41,6 +41,10 @@ const reading = {
     about: "names unknown functions by published ABIs, such as https://sourcify.dev/server",
   },
   "from-block": { value: whole(0, Infinity), about: "where the search for proposals begins (default found)" },
+  requests: {
+    value: whole(0, Infinity),
+    about: "the requests after which the search for proposals ends (default: it is finished if it can be)",
+  },
   multicall: { value: ADDRESS, about: "Multicall3, if it is not at its usual address" },
   cache: {
     value: FOLDER,
@@ -160,5 +164,5 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
 
 export type ReviewOptions = ReturnType<typeof reviewCommand.read>;
 export type ProposeOptions = ReturnType<typeof proposeCommand.read>;
-export type ReadingOptions = Pick<ReviewOptions, Exclude<keyof typeof reading, "canceller">> &
-  Partial<Pick<ReviewOptions, "canceller" | "executor">>;
+export type ReadingOptions = Pick<ReviewOptions, Exclude<keyof typeof reading, "canceller" | "requests">> &
+  Partial<Pick<ReviewOptions, "canceller" | "executor" | "requests" | "id" | "file">>;

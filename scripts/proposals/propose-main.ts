@@ -20,12 +20,15 @@ import { ReviewError, openReviewer } from "./reviewer.ts";
 import type { Draft, Review } from "./reviewer.ts";
 import { asMarkdown, asText } from "./text.ts";
 import { readWishes } from "./wishes.ts";
+import { keepTalking } from "../command-line/terminal.ts";
 
 /** What marks a file as one that `propose` wrote. */
 const MARK = "breakwater propose";
 const FILES = ["proposal.md", "calls.json", "safe-transaction-builder.json"] as const;
 
-export async function main(options: ProposeOptions): Promise<void> {
+export const main = (options: ProposeOptions): Promise<void> => keepTalking(() => proposeFile(options));
+
+async function proposeFile(options: ProposeOptions): Promise<void> {
   const { file, governor, safe, out, json } = options;
   const { wishes, description } = readWishes(file);
   for (const name of out === undefined ? [] : FILES)

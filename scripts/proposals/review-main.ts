@@ -5,7 +5,7 @@ import type { PageState, RiskClass } from "../../committee/page/types.ts";
 import { daoFor } from "../../committee/proposals/chain/dao.ts";
 import { openChain } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
-import { say } from "../command-line/terminal.ts";
+import { keepTalking, say } from "../command-line/terminal.ts";
 import { choose } from "./choose.ts";
 import type { ReviewOptions } from "./commands.ts";
 import { readDraftFile } from "./draft-file.ts";
@@ -23,6 +23,8 @@ interface Reviews {
   readonly missing?: string;
   /** What "none is under way" rests on. */
   readonly searched?: string;
+  /** Whether the search of the governor's events is not finished. */
+  readonly isPartial?: boolean;
 }
 
 export async function main(options: ReviewOptions): Promise<void> {
@@ -35,14 +37,16 @@ export async function main(options: ReviewOptions): Promise<void> {
     }
 
     const offline = { chainId: null, block: null, proposals: draft && !chain ? [reviewCalls(draft)] : [] };
-    const review = chain ? await reviewerOf(chain, draft, options) : () => Promise.resolve(offline);
-    const reviews: Reviews = await review();
+    const review = chain
+      ? await keepTalking(() => reviewerOf(chain, draft, options))
+      : () => Promise.resolve(offline);
+    const reviews: Reviews = await keepTalking(review);
     const { missing, proposals } = reviews;
     if (missing !== undefined && proposals.length === 0) throw new ReviewError(missing);
     if (options.page) await serve(reviews, review, options.port ?? 0);
     else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
     if (missing !== undefined && !options.page) throw new ReviewError(missing);
-    if (options["fail-from"] !== undefined) failFrom(options["fail-from"], proposals);
+    if (options["fail-from"] !== undefined) failFrom(options["fail-from"], reviews);
   } finally {
     chain?.rpc.close();
   }
@@ -51,11 +55,15 @@ export async function main(options: ReviewOptions): Promise<void> {
 /** 1 says that the review failed, and 2 that the command line is wrong. */
 const EXIT_RISKY = 3;
 
-function failFrom(least: RiskClass, proposals: readonly Review[]): void {
+function failFrom(least: RiskClass, { proposals, isPartial = false }: Reviews): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
     throw new ReviewError(
       "A risk gate may have given a proposal a worse class, and the endpoint does not list the timelock's cancellers: name --canceller, or read all of the governor's events from an endpoint that keeps them.",
+    );
+  if (count === 0 && proposals.length > 0 && isPartial)
+    throw new ReviewError(
+      "The events that were not searched may give a proposal a worse class: allow more --requests, or name a --from-block that the search has reached.",
     );
   if (count === 0) return;
 
@@ -91,7 +99,7 @@ async function reviewerOf(
   const reviewer = await openReviewer(chain, lowerHex(acting), options);
   return async () => {
     const dao = await daoFor(draft ?? {}, await reviewer.read());
-    const place = { chainId, block: dao.block };
+    const place = { chainId, block: dao.block, isPartial: dao.history.searchedFrom !== undefined };
     const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
     if (draft) return { ...place, proposals: [await reviewer.reviewDraft(draft, { ...dao, timelock })] };
     const { chosen, ...doubts } = await choose(dao, options.id, options["from-block"]);

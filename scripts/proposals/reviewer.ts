@@ -24,7 +24,7 @@ import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { readOptionalView } from "../../committee/chain/views.ts";
-import { examineProposal, judge } from "../../committee/page/review.ts";
+import { examineProposal, judge, notePartialSearch } from "../../committee/page/review.ts";
 import type { Review } from "../../committee/page/review.ts";
 import { readConditions, readGovernor, voteOf } from "../../committee/page/vote.ts";
 import { hasCode } from "../command-line/chain.ts";
@@ -194,7 +194,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     };
     const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
     return {
-      ...judge(vote, snapshot, bands, hasFailed),
+      ...notePartialSearch(judge(vote, snapshot, bands, hasFailed), dao.history),
       ...(notKnownYet.length > 0 && { notKnownYet }),
       reverts: snapshot.simulation?.reverts != null,
     };

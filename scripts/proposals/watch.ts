@@ -16,7 +16,7 @@ import { openChainParts } from "../../committee/node/chain-parts.ts";
 import { startSeatlessNode } from "../../committee/node/seatless.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
 import type { Chain } from "../command-line/chain.ts";
-import { printable, say } from "../command-line/terminal.ts";
+import { keepTalking, printable, say } from "../command-line/terminal.ts";
 import { WATCH_PORT } from "./commands.ts";
 import type { ReviewOptions } from "./commands.ts";
 import { ReviewError, openReviewer } from "./reviewer.ts";
@@ -79,8 +79,12 @@ export async function watch(chain: Chain, governor: Hex, options: ReviewOptions)
   const { webhook, json } = options;
   if (webhook !== undefined) checkWebhook(webhook);
 
-  const { read, log: events, tools } = await openReviewer(chain, lowerHex(governor), options);
-  const dao = await read();
+  const {
+    read,
+    log: events,
+    tools,
+  } = await keepTalking(() => openReviewer(chain, lowerHex(governor), options));
+  const dao = await keepTalking(read);
   const config = configure(dao, options);
 
   const node = await startSeatlessNode(config, {

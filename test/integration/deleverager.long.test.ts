@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { network } from "hardhat";
-import { eventsOf } from "../../scripts/deploy/checks/roles.ts";
+import { eventsOf } from "../../scripts/deploy/engine/events.ts";
 import { parseParameters } from "../../scripts/deploy/parameters.ts";
 import { callOf } from "../../scripts/deploy/engine/plan.ts";
 import { aDeployment } from "../fixtures/aDeployment.ts";

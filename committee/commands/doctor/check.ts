@@ -20,10 +20,14 @@ export const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 
+const SILENCE_MS = 10_000;
+
 /** Writes a line for each check, and remembers whether all have held. */
 export function beginExamination(): { readonly check: Check; readonly isWell: () => boolean } {
   let isWell = true;
   const check: Check = async (name, action, tell = String) => {
+    const reminder = setInterval(() => process.stderr.write(`Still checking ${name}.\n`), SILENCE_MS);
+
     try {
       const value = await action();
       say(`ok    ${name}: ${tell(value)}`);
@@ -32,6 +36,8 @@ export function beginExamination(): { readonly check: Check; readonly isWell: ()
       isWell = false;
       say(`FAIL  ${name}: ${messageOf(error)}`);
       return null;
+    } finally {
+      clearInterval(reminder);
     }
   };
   return { check, isWell: () => isWell };

@@ -5,6 +5,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { silentLogger } from "../../lib/logger.ts";
 import { roundAt } from "../../chain/rounds.ts";
 import { UPTIME_FEEDS } from "../../scoring/snapshot.ts";
+import { TOO_SLOW } from "../../pool/pools.ts";
 import type { BorrowerStore } from "../../pool/reader.ts";
 import { NO_RESERVE } from "../../pool/aave/liquidity.ts";
 import { createContextKeeper } from "../../jobs/rounds/context.ts";
@@ -31,6 +32,7 @@ export async function diagnoseFeeds(
     clock: systemClock,
     store: noBorrowers,
     log: silentLogger,
+    limitsPools: true,
   });
   const score = async (): Promise<string> => {
     const head = await rpc.head(signal);
@@ -56,7 +58,9 @@ export async function diagnoseFeeds(
       return closes.at(-1) === null ? `${feed} has no fresh price` : [];
     });
     const silent = markets.flatMap(({ marketId, scoreBps, explanation }) =>
-      scoreBps === null ? `market ${marketId} gets no score: ${explanation}` : [],
+      scoreBps === null && !explanation.includes(TOO_SLOW)
+        ? `market ${marketId} gets no score: ${explanation}`
+        : [],
     );
     if (unread.length + silent.length > 0) throw new Error([...unread, ...silent].join("; "));
     const lacking = feeds.flatMap(({ feed, closes }) => {
@@ -77,8 +81,14 @@ export async function diagnoseFeeds(
     const uptime = config.feeds.sequencer === undefined ? UPTIME_FEEDS[config.chain.chainId] : undefined;
     const advice =
       uptime === undefined ? [] : [`name the sequencer's uptime feed ${uptime} in "feeds.sequencer.feed"`];
+    const unchecked = (snapshot.pools ?? []).flatMap(({ config: { pool }, problem }) =>
+      problem === TOO_SLOW
+        ? `\nNOTE  The loans of ${pool} were not checked, because they take longer to find than a round allows. The node searches for them beside its rounds, and scores the pool's losses once it has them.`
+        : [],
+    );
     const found = `${feeds.length} feeds, ${markets.length} markets`;
-    return [found, ...lacking, ...flags, ...depths, ...outage, ...advice].join("; ");
+    return [found, ...lacking, ...flags, ...depths, ...outage, ...advice].join("; ") + unchecked.join("");
   };
   await check("feeds", score);
+  await Promise.all(contexts.pools.map(async (reader) => reader.close?.()));
 }

@@ -6,7 +6,7 @@ import type { Doctor } from "./check.ts";
 import { listOutdated } from "../../proposals/chain/canceller.ts";
 import { readDao } from "../../proposals/chain/dao.ts";
 import type { Dao, DaoInput } from "../../proposals/chain/dao.ts";
-import { createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import { createGovernorLog, historyOf } from "../../proposals/chain/governor-log.ts";
 import { readTerms } from "../../proposals/chain/reader.ts";
 import { governorAbi } from "../../lib/abi.ts";
 import { warnOfOutdatedGate } from "../../lib/gate-words.ts";
@@ -14,7 +14,10 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { askAt, recogniseGovernor } from "../../proposals/chain/governors/table.ts";
+import { readStretchesBack } from "../../chain/logs.ts";
 import { readOptionalView } from "../../chain/views.ts";
+
+type GovernorInput = Omit<DaoInput, "history">;
 
 /** Checks what the scoring of proposals rests on: the oracle, its committee, and every governor as the node would read it. */
 export async function diagnoseProposals(
@@ -28,12 +31,9 @@ export async function diagnoseProposals(
   const freshBlocks = BigInt(proposals.freshBlocks);
   await check("proposals", () => assertFit(config, proposals, at));
   for (const governor of proposals.governors) {
-    const describe = async () => {
-      const dao = await readGovernor({ config: governor, block: head, at, freshBlocks });
-      await assertListens(dao, proposals.oracle);
-      return describeGovernor(dao);
-    };
-    await check(`governor ${governor.name}`, describe);
+    await check(`governor ${governor.name}`, () =>
+      diagnoseGovernor({ config: governor, block: head, at, freshBlocks }, proposals.oracle),
+    );
   }
 }
 
@@ -50,9 +50,7 @@ export async function diagnoseWatch(
       const block = await rpc.head(signal);
       const at: PinnedRpc = { reader: rpc, multicall: chain.multicall, blockHash: block.hash, signal };
 
-      return describeGovernor(
-        await readGovernor({ config: governor, block, at, freshBlocks: BigInt(proposals.freshBlocks) }),
-      );
+      return diagnoseGovernor({ config: governor, block, at, freshBlocks: BigInt(proposals.freshBlocks) });
     });
   }
 }
@@ -97,20 +95,49 @@ async function assertGovernor(governor: Hex, at: PinnedReader): Promise<void> {
   );
 }
 
-async function readGovernor(given: Omit<DaoInput, "history">): Promise<Dao> {
+/** `doctor` reads a history of up to so many requests itself. */
+const MOST_READ = 300;
+/** A node reads the history at every start, and so many requests take almost six hours at five a second. */
+const MOST_REQUESTS = 100_000;
+
+/** The requests that the governor's events take, by the widest range that the endpoints give. */
+async function countRequests({ config, block, at }: GovernorInput): Promise<number> {
+  const first = BigInt(config.fromBlock);
+  const query = { address: config.governor, topics: [] };
+  let span = 0n;
+
+  for await (const { from, to } of readStretchesBack(at.reader, query, first, block.number, at.signal)) {
+    if (to - from < span) return Number((block.number - first) / span);
+    span = to - from + 1n;
+  }
+
+  return 1;
+}
+
+async function diagnoseGovernor(given: GovernorInput, oracle?: Hex): Promise<string> {
   const { config, block, at } = given;
   await assertGovernor(config.governor, at);
 
-  const history = await createGovernorLog(at.reader, config.governor, BigInt(config.fromBlock)).read(
-    block,
-    at.signal,
-  );
+  const requests = block.number - BigInt(config.fromBlock) <= MOST_READ ? 1 : await countRequests(given);
+  const cost = `Its events since block ${config.fromBlock} take about ${requests.toLocaleString("en-US")} requests at each start, and the node knows none of its proposals until then`;
+  if (requests > MOST_REQUESTS)
+    throw new Error(
+      `${cost}: name an endpoint that gives more blocks of logs at a time, or a later "fromBlock", which all members must share`,
+    );
 
-  return readDao({ ...given, history });
+  const isRead = requests <= MOST_READ;
+  const log = createGovernorLog(at.reader, config.governor, BigInt(config.fromBlock));
+  const dao = await readDao({ ...given, history: isRead ? await log.read(block, at.signal) : historyOf([]) });
+  if (oracle !== undefined) await assertListens(dao, oracle);
+
+  return isRead ? describeGovernor(dao) : `${describeGovernor(dao, "proposals not read")}\nNOTE  ${cost}.`;
 }
 
-function describeGovernor({ config, history, token, treasury, canceller, cancellers }: Dao): string {
-  const { governor, fromBlock, tokens } = config;
+function describeGovernor(
+  { config, history, token, treasury, canceller, cancellers }: Dao,
+  proposals = `${history.proposals.length} proposals since block ${config.fromBlock}`,
+): string {
+  const { governor, tokens } = config;
   if (token === null) throw new Error(`${governor} names no token with votes: check "proposals.governors"`);
   if (treasury === null && tokens.length > 0) {
     throw new Error("a token of the treasury, or its feed, does not answer: check its tokens and feeds");
@@ -120,5 +147,5 @@ function describeGovernor({ config, history, token, treasury, canceller, cancell
   const gate =
     canceller === null ? `; ${config.canceller ?? ""} does not gate it now` : `; ${canceller} gates it`;
   const faults = listOutdated(cancellers).map((address) => `\nNOTE  ${warnOfOutdatedGate(address)}`);
-  return `${history.proposals.length} proposals since block ${fromBlock}, ${worth}${(canceller ?? config.canceller) ? gate : ""}${faults.join("")}`;
+  return `${proposals}, ${worth}${(canceller ?? config.canceller) ? gate : ""}${faults.join("")}`;
 }

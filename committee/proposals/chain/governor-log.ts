@@ -25,7 +25,13 @@ export interface GovernorHistory {
   readonly hasEdits: boolean;
   /** The first words of the events that were not understood. */
   readonly unknown: readonly bigint[];
+  /** Of a search that is not finished: only some of the events before this block are known. A member never has it. */
+  readonly searchedFrom?: bigint;
 }
+
+/** Whether the search has not reached a proposal, so that the votes on it are not all known. */
+export const isBeyondSearch = ({ at }: CreatedProposal, { searchedFrom = 0n }: GovernorHistory): boolean =>
+  at.blockNumber < searchedFrom;
 
 export const historyOf = (events: readonly GovernorEvent[]): GovernorHistory => ({
   proposals: events.flatMap(({ proposal }) => proposal ?? []),
@@ -51,8 +57,8 @@ async function readEvents(logs: readonly RawLog[], signal: AbortSignal): Promise
 
 export { UNSETTLED_BLOCKS as SETTLED_BLOCKS } from "../../chain/log-cursor.ts";
 
-/** All logs of a governor up to a block. */
-export interface KnownLogs {
+/** The logs of a governor up to a block. */
+export interface KnownLogs extends Pick<GovernorHistory, "searchedFrom"> {
   readonly logs: readonly RawLog[];
   readonly upTo: Pick<Block, "number" | "hash">;
 }
@@ -80,6 +86,7 @@ export function createGovernorLog(
   let cursor = new LogCursor(known === undefined ? fromBlock : known.upTo.number + 1n);
   let kept: GovernorEvent[] = known?.logs.map(readEvent) ?? [];
   let anchor = known?.upTo ?? null;
+  let searchedFrom = known?.searchedFrom ?? fromBlock;
   const holdsAt = async (block: Block, signal: AbortSignal): Promise<boolean> =>
     anchor !== null &&
     anchor.number <= block.number &&
@@ -90,8 +97,9 @@ export function createGovernorLog(
       const places = new Set(events.map(placeOf));
       const first = since > fromBlock ? since : fromBlock;
 
-      for await (const { logs } of readStretchesBack(rpc, query, first, cursor.next - 1n, signal)) {
+      for await (const { logs, from } of readStretchesBack(rpc, query, first, cursor.next - 1n, signal)) {
         const found = (await readEvents(logs, signal)).filter((event) => !places.has(placeOf(event)));
+        if (events === kept && from < searchedFrom) searchedFrom = from;
         // After a deep reorganisation the log has begun anew, and `events` is no longer in use.
         if (found.length === 0 || events !== kept) continue;
 
@@ -101,7 +109,8 @@ export function createGovernorLog(
       }
     },
     async read(block, signal) {
-      if (!(await holdsAt(block, signal))) [cursor, kept] = [new LogCursor(fromBlock), []];
+      if (!(await holdsAt(block, signal)))
+        [cursor, kept, searchedFrom] = [new LogCursor(fromBlock), [], fromBlock];
       const settledBlock = await pastBlock(rpc, settledBefore(block.number), signal);
       const newest: GovernorEvent[] = [];
       for await (const { settled, unsettled, next } of cursor.read(rpc, query, block.number, signal)) {
@@ -112,7 +121,7 @@ export function createGovernorLog(
       }
       // What was read by numbers is of this block only if the block still stands at its number.
       await assertCanonical(rpc, block, signal);
-      return historyOf([...kept, ...newest]);
+      return { ...historyOf([...kept, ...newest]), ...(searchedFrom > fromBlock && { searchedFrom }) };
     },
   };
 }

@@ -6,6 +6,7 @@ import { readOptionalView } from "../../chain/views.ts";
 import { bravoAbi } from "./dialects.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
+import { isBeyondSearch } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { askAt } from "./governors/table.ts";
 import { readExecution } from "./execution.ts";
@@ -32,10 +33,11 @@ export async function takeProposalSnapshot(
   const { config, history } = dao;
   const actions = actionsOf(proposal);
   const measured = await measuredAt(proposal, dao);
+  const hasVoters = !isBeyondSearch(proposal, history);
   const [timing, power, votes, payload] = await Promise.all([
     readTiming(proposal, dao),
-    readPower(proposal, measured, dao),
-    readVotes(proposal, measured, dao),
+    readPower(proposal, measured, dao, hasVoters),
+    hasVoters ? readVotes(proposal, measured, dao) : null,
     readPayload(actions, proposal, dao, { ...tools, simulate }),
   ]);
   await assertTally(proposal, votes, dao);
@@ -112,6 +114,7 @@ export async function readPower(
   { id, voteStart }: Pick<CreatedProposal, "id" | "voteStart">,
   measured: Measured | null,
   dao: Dao,
+  readsHolders = true,
 ): Promise<ProposalJson["power"]> {
   const { config, times, token, votesAt, kind, freshBlocks, at } = dao;
   const ask = async (view: View<bigint>) => (await readOptionalView(view, at))?.toString() ?? null;
@@ -130,7 +133,7 @@ export async function readPower(
     quorum: quorum === null || quorum === 0n ? null : quorum.toString(),
     ...(expected ? { expectedQuorum: expected.toString() } : {}),
     freshBlocks: Number(freshBlocks),
-    holders: isMeasured ? await readMovedPower(votesAt, measured, dao) : null,
+    holders: isMeasured && readsHolders ? await readMovedPower(votesAt, measured, dao) : null,
   };
 }
 

@@ -33,7 +33,7 @@ export const isOver = (state: unknown): boolean => ENDS.includes(state);
  */
 export function readStates(
   ids: readonly bigint[],
-  { config, at }: Pick<Dao, "config" | "at">,
+  { config, at }: Omit<Searched, "history">,
 ): Promise<readonly (bigint | null)[]> {
   const governor = governorAbi.at(config.governor);
 
@@ -70,7 +70,7 @@ export async function findUnderWay(
   ]);
   const chosen = waiting.filter((_, i) => !isOver(states[i]));
   const unfound = await findOthers(count ?? 0n, dao);
-  const lost = unfound.flatMap(({ id: other, state }) => (isOver(state) ? [] : other));
+  const lost = listOpen(unfound);
   if (lost.length > 0) {
     const which = `${lost.length === 1 ? "proposal" : "proposals"} ${lost.slice(0, 5).join(", ")}`;
     return {
@@ -78,6 +78,11 @@ export async function findUnderWay(
       missing: `${governor} has ${which} under way, whose calls were not found in its events. ${adviseOnLostEvents(setting)}.`,
     };
   }
+  if (count === null && history.searchedFrom !== undefined)
+    return {
+      chosen,
+      missing: `${governor} keeps no count of its proposals, and its events were searched only from block ${history.searchedFrom} on, so an older proposal may be under way. Name its id, or search on.`,
+    };
   const isEmpty = count === null ? history.isWhole : count === 0n || unfound.length > 0;
   if (history.proposals.length === 0 && !isEmpty)
     return {
@@ -92,11 +97,28 @@ export async function findUnderWay(
   };
 }
 
+interface Unfound {
+  readonly id: bigint;
+  readonly state: unknown;
+}
+
+type Searched = Pick<Dao, "history" | "at"> & { readonly config: Pick<Dao["config"], "governor"> };
+
+const listOpen = (unfound: readonly Unfound[]): bigint[] =>
+  unfound.flatMap(({ id, state }) => (isOver(state) ? [] : id));
+
+/** The proposals that are under way, and whose events were not found. */
+export async function listLost(dao: Searched): Promise<readonly bigint[]> {
+  const count = await readOptionalView(dialectAbi.at(dao.config.governor).proposalCount(), dao.at);
+
+  return listOpen(await findOthers(count ?? 0n, dao));
+}
+
 /** Of a governor that counts its proposals, so many of the newest are looked for. */
 const MOST_COUNTED = 1_000n;
 
 /** Proposals that the governor knows and whose events were not found: by its count, its votes and its unknown events. */
-async function findOthers(count: bigint, dao: Dao): Promise<{ id: bigint; state: unknown }[]> {
+async function findOthers(count: bigint, dao: Searched): Promise<Unfound[]> {
   const { history, config, at } = dao;
   // Governors number their proposals from 0 or from 1, or list hashes by number.
   const numbers = Array.from(

@@ -10,7 +10,8 @@ import { checkAdaptiveRules } from "../schemas/adaptive-room.ts";
 import { bondSpec } from "../targets/pool/bonds.ts";
 import type { AnyBreakwater } from "../targets/pool/plan.ts";
 import { checkCode } from "./code.ts";
-import { checkRoles, eventsOf, reviewedRoles } from "./roles.ts";
+import { checkRoles, reviewedRoles } from "./roles.ts";
+import { eventsOf } from "../engine/events.ts";
 import type { CheckInput } from "./roles.ts";
 import { differencesOf } from "./differences.ts";
 import { askChain, findFineSteps, roundByAdapter } from "./fine-steps.ts";
@@ -27,6 +28,8 @@ export interface Finding {
   /** Of code that is not today's: the earlier release that has it. */
   readonly release?: string;
   readonly fault?: KnownFault | undefined;
+  /** Whether it rests on events of which some are missing, so that more may differ. */
+  readonly lacksEvents?: boolean;
 }
 
 /** Nothing waits in the timelock but policies that were reviewed, until the adapters have their roles. */

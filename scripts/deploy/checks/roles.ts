@@ -1,26 +1,22 @@
 import { ZeroAddress, ZeroHash, dataSlice, getAddress, id as hashOfText } from "ethers";
 import type { Committee } from "../../../types/ethers-contracts/index.ts";
-import { readAllLogs } from "../../../committee/chain/logs.ts";
-import type { Rpc } from "../../../committee/chain/rpc.ts";
 import type { AnyBreakwater } from "../targets/pool/plan.ts";
 import type { MarketInput } from "../targets/pool/core.ts";
 import { addressOf } from "../engine/plan.ts";
 import type { Plan, Step } from "../engine/plan.ts";
 import type { Replacement } from "../targets/replacement/standing.ts";
+import { noteWithheldEvents, readEvents } from "../engine/events.ts";
+import type { EventSource } from "../engine/events.ts";
 
-export interface CheckInput extends Omit<MarketInput, "market"> {
+export interface CheckInput extends Omit<MarketInput, "market">, EventSource {
   readonly plan: Plan;
   readonly breakwater: AnyBreakwater;
   readonly deployer: string;
   readonly proposers: readonly string[];
-  readonly fromBlock: number;
-  readonly rpc: Pick<Rpc, "send">;
   readonly replacing?: { readonly replacements: readonly Replacement[] } | null;
   /** They take their roles from the adapters that were replaced. */
   readonly revocations?: readonly Step[];
 }
-
-export type EventSource = Pick<CheckInput, "rpc" | "fromBlock">;
 
 type Holders = Readonly<Record<string, readonly string[]>>;
 
@@ -60,15 +56,6 @@ export const reviewedRoles = ({
   };
 };
 
-const SIGNAL = new AbortController().signal;
-
-/** Events since the deployment whose first topic is one of these signatures. */
-export const eventsOf = async ({ rpc, fromBlock }: EventSource, address: string, ...events: string[]) => {
-  const head = BigInt((await rpc.send("eth_blockNumber", [], SIGNAL)) as string);
-  const topics = [events.map(hashOfText)];
-  return readAllLogs(rpc, { address, topics }, BigInt(fromBlock), head, SIGNAL);
-};
-
 export const hashOf = (role: string): string => (role === "DEFAULT_ADMIN_ROLE" ? ZeroHash : hashOfText(role));
 
 const ROLES = [
@@ -96,12 +83,10 @@ export const checkRoles = async (
 
 /** Every account that was ever granted a role, and holds it still, beside who should. */
 export const roleDifferences = async (input: EventSource, contract: Committee, reviewed: Holders) => {
-  const logs = await eventsOf(
-    input,
-    addressOf(contract),
+  const { logs, isWhole } = await readEvents(input, addressOf(contract), [
     "RoleGranted(bytes32,address,address)",
     "RoleRevoked(bytes32,address,address)",
-  );
+  ]);
   const granted = logs.map(
     ({ topics: [, role = "", account = ""] }) => `${role} ${getAddress(dataSlice(account, 12))}`,
   );
@@ -114,6 +99,8 @@ export const roleDifferences = async (input: EventSource, contract: Committee, r
     [...new Set([...granted, ...expected])].map(async (pair) => {
       const [role = "", holder = ""] = pair.split(" ");
       const holds = await contract.hasRole(role, holder);
+      if (holds && isWhole && !granted.includes(pair)) noteWithheldEvents(input);
+
       return holds === expected.has(pair) ? [] : [{ role, holder, holds }];
     }),
   );

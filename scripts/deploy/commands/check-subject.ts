@@ -9,6 +9,7 @@ import { readNetworkParameters } from "../network-parameters.ts";
 import { openDeployment } from "../targets/pool/open.ts";
 import { ParametersError, horizonProblem } from "../parameters.ts";
 import { listRecordNotices } from "../targets/deleverager/price-records.ts";
+import type { SearchBudget } from "../../events/budget.ts";
 
 interface Asked {
   readonly file: string;
@@ -16,6 +17,8 @@ interface Asked {
   readonly from?: string | undefined;
   /** Whether money that no freeze reaches is only a notice. */
   readonly allowsUnprotected?: boolean;
+  /** Each pass gets all of it. */
+  readonly budget?: SearchBudget;
 }
 
 interface PlannedSubject {
@@ -30,11 +33,11 @@ interface PlannedSubject {
 }
 
 /** Reads the file once, and returns what plans it on the chain as that is at the time. */
-function readSubject({ file, url, from, allowsUnprotected = false }: Asked) {
+function readSubject({ file, url, from, allowsUnprotected = false, budget }: Asked) {
   if (isGateAlone(file)) {
     const reviewed = readGateParameters(file);
     const plan = async (): Promise<PlannedSubject> => {
-      const gate = await openGate(reviewed, url, { isChecking: true });
+      const gate = await openGate(reviewed, url, { isChecking: true, budget });
       return { findDifferences: () => checkGate(gate), listNotices: gate.listNotices, quorums: gate.quorums };
     };
 
@@ -43,7 +46,7 @@ function readSubject({ file, url, from, allowsUnprotected = false }: Asked) {
 
   if (isDeleveragerAlone(file)) {
     const plan = async (): Promise<PlannedSubject> => {
-      const alone = await openAlone(file, url);
+      const alone = await openAlone(file, url, { budget });
       return {
         findDifferences: () => checkAlone(alone),
         listNotices: () => listRecordNotices(alone.plan, alone.replacing?.plan),
@@ -60,12 +63,12 @@ function readSubject({ file, url, from, allowsUnprotected = false }: Asked) {
       chain,
       fromBlock = 0,
       ...deployment
-    } = await openDeployment(file, url, from, { reviewed, isChecking: true });
+    } = await openDeployment(file, url, from, { reviewed, isChecking: true, budget });
     const listUnprotected = async () => input.protocol.listUnprotected?.(deployment.breakwater);
 
     return {
       async *findDifferences() {
-        yield* checkDeployment({ ...input, ...deployment, rpc: chain.rpc, fromBlock });
+        yield* checkDeployment({ ...input, ...deployment, ...chain, fromBlock });
 
         const differences = allowsUnprotected ? undefined : await listUnprotected();
         if (differences !== undefined) yield { what: "money that a freeze reaches", differences };
@@ -100,6 +103,7 @@ export async function openSubject(asked: Asked, tell: (notice: string) => void) 
   let planned = await plan();
   let told: ReadonlySet<string> | undefined;
   let wasRefused = false;
+  const countGaps = (): number => asked.budget?.gaps.length ?? 0;
 
   /** If the file no longer fits the chain at all, that is one more finding, and the last plan serves for the others. */
   async function* planAgain(): AsyncGenerator<Finding> {
@@ -115,13 +119,18 @@ export async function openSubject(asked: Asked, tell: (notice: string) => void) 
   }
 
   async function* findDifferences(): AsyncGenerator<Finding> {
+    if (told !== undefined) asked.budget?.renew();
     if (dependsOnVotes && told !== undefined) yield* planAgain();
 
     const notices = await planned.listNotices();
     for (const notice of notices) if (told?.has(dropCountdown(notice)) !== true) tell(notice);
     told = new Set(notices.map(dropCountdown));
 
-    yield* planned.findDifferences();
+    let gaps = countGaps();
+    for await (const finding of planned.findDifferences()) {
+      yield countGaps() > gaps ? { ...finding, lacksEvents: true } : finding;
+      gaps = countGaps();
+    }
   }
 
   return { ...planned, findDifferences };

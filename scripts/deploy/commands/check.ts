@@ -5,9 +5,12 @@ import type { Finding } from "../checks/deployment.ts";
 import type { checkCommand, InputOf } from "./options.ts";
 import { describeFaults } from "../checks/known-faults.ts";
 import type { KnownFault } from "../checks/known-faults.ts";
+import { keepTalking, print } from "../../command-line/terminal.ts";
+import { createBudget } from "../engine/events.ts";
 
-type Options = Omit<InputOf<typeof checkCommand>, "allow-unprotected"> & {
+type Options = Omit<InputOf<typeof checkCommand>, "allow-unprotected" | "requests"> & {
   readonly "allow-unprotected"?: boolean;
+  readonly requests?: number | undefined;
 };
 
 const WATCH_MS = 60_000;
@@ -18,31 +21,42 @@ const ofRelease = (release: string): string =>
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main(options: Options): Promise<void> {
   const { parameters, rpc, from, watch, "allow-unprotected": allowsUnprotected = false } = options;
-  const write = (line: string): void => {
-    process.stdout.write(`${line}\n`);
-  };
+  const budget = createBudget(options.requests);
   let mark = "";
-  const subject = await openSubject({ file: parameters, url: rpc, from, allowsUnprotected }, (notice) => {
-    write(`${mark}NOTE  ${notice}`);
-  });
-  for (const sentence of subject.quorums ?? []) write(`NOTE  ${sentence}`);
+  const subject = await keepTalking(() =>
+    openSubject({ file: parameters, url: rpc, from, allowsUnprotected, budget }, (notice) => {
+      print(`${mark}NOTE  ${notice}`);
+    }),
+  );
+  for (const sentence of subject.quorums ?? []) print(`NOTE  ${sentence}`);
 
   const { findDifferences, hasLoweredValues = false, unscored = null } = subject;
-  const { compare, compareAgain, faults } = tellChanges(findDifferences, write);
-  const { differing, parts } = await compare();
-  for (const line of describeFaults([...faults.values()], parameters)) write(line);
-  process.exitCode = differing === 0 ? 0 : 1;
-  write(
-    differing === 0
-      ? `Everything is live as it was reviewed${hasLoweredValues ? ", but for the values that are lowered above" : ""}.`
-      : `${differing} of ${parts} differ from what was reviewed.`,
-  );
-  if (unscored !== null) write(`NOTE  ${unscored}`);
+  const { compare, compareAgain, faults } = tellChanges(findDifferences, print);
+  const { differing, parts } = await keepTalking(compare);
+  for (const line of describeFaults([...faults.values()], parameters)) print(line);
+
+  const gaps = budget.describeGaps();
+  process.exitCode = differing === 0 && gaps === null ? 0 : 1;
+  if (differing > 0) print(`${differing} of ${parts} differ from what was reviewed.`);
+  if (gaps !== null) print(`The check is not complete, because only events show some differences. ${gaps}`);
+  if (process.exitCode === 0)
+    print(
+      `Everything is live as it was reviewed${hasLoweredValues ? ", but for the values that are lowered above" : ""}.`,
+    );
+  if (unscored !== null) print(`NOTE  ${unscored}`);
+
   while (watch) {
     await delay(WATCH_MS);
     mark = `${new Date().toISOString()} `;
-    process.exitCode = (await compareAgain(mark)) ? 0 : 1;
+    process.exitCode = (await compareAgain(mark)) && budget.gaps.length === 0 ? 0 : 1;
   }
+}
+
+function toLine({ what, differences, release, lacksEvents = false }: Finding): string {
+  if (differences.length > 0) return `DIFF  ${what}: ${differences.join("; ")}`;
+  if (lacksEvents) return `OPEN  ${what}: no difference is known, but some events were not read`;
+
+  return `ok    ${what}${release === undefined ? "" : ofRelease(release)}`;
 }
 
 /** Writes a line for each part of a deployment, and later, behind a mark, only lines that have changed. */
@@ -55,18 +69,12 @@ export function tellChanges(check: () => AsyncIterable<Finding>, write: (line: s
   };
   const compare = async (mark = "") => {
     let [differing, parts] = [0, 0];
-    for await (const { what, differences, release, fault } of check()) {
+    for await (const finding of check()) {
+      const { what, differences, fault } = finding;
       if (fault !== undefined) faults.set(what, fault);
-      const isSame = differences.length === 0;
       parts += 1;
-      if (!isSame) differing += 1;
-      say(
-        what,
-        isSame
-          ? `ok    ${what}${release === undefined ? "" : ofRelease(release)}`
-          : `DIFF  ${what}: ${differences.join("; ")}`,
-        mark,
-      );
+      if (differences.length > 0) differing += 1;
+      say(what, toLine(finding), mark);
     }
     return { differing, parts };
   };

@@ -1,7 +1,8 @@
 import { computeAddress } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { print } from "../../command-line/terminal.ts";
+import { keepTalking, print } from "../../command-line/terminal.ts";
 import { DeployError, readKey } from "../engine/chain.ts";
+import { createBudget } from "../engine/events.ts";
 import { runTarget } from "../engine/run.ts";
 import type { Target } from "../engine/target.ts";
 import { readNetworkParameters } from "../network-parameters.ts";
@@ -17,6 +18,8 @@ import { isGateAlone, readGateParameters } from "../schemas/gate.ts";
 import { openDeployment } from "../targets/pool/open.ts";
 import type { OpenDeployment } from "../targets/pool/open.ts";
 import { ParametersError, horizonProblem } from "../parameters.ts";
+
+type Options = Omit<InputOf<typeof deployCommand>, "requests"> & { readonly requests?: number | undefined };
 
 /** A horizon that nodes do not score may stay where a live deployment has it already. */
 async function checkHorizon(
@@ -43,7 +46,9 @@ async function showCondition({ input, plan }: OpenDeployment): Promise<void> {
 }
 
 /** Plans, and with `send` carries out what the key may sign; ends with what others have to. */
-export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
+export const main = (args: Options): Promise<void> => keepTalking(() => deploy(args));
+
+async function deploy(args: Options): Promise<void> {
   const key = args.key === undefined ? undefined : await readKey(args.key, args["password-file"]);
   const signer = key && computeAddress(key);
   if (signer !== undefined && args.from !== undefined && lowerHex(args.from) !== lowerHex(signer)) {
@@ -54,13 +59,15 @@ export async function main(args: InputOf<typeof deployCommand>): Promise<void> {
 
   const { parameters: file, rpc } = args;
   const sendingKey = args.send ? key : undefined;
+  const budget = createBudget(args.requests);
   if (isGateAlone(file))
-    return runTarget(toGateTarget(await openGate(readGateParameters(file), rpc)), sendingKey);
-  if (isDeleveragerAlone(file)) return runTarget(await readDeleveragerTarget(file, rpc), sendingKey);
+    return runTarget(toGateTarget(await openGate(readGateParameters(file), rpc, { budget })), sendingKey);
+  if (isDeleveragerAlone(file))
+    return runTarget(await readDeleveragerTarget(file, rpc, { budget }), sendingKey);
 
   // The file is read once, because somebody may edit it while the run waits for finality.
   const reviewed = readNetworkParameters(file);
-  const open = () => openDeployment(file, rpc, signer ?? args.from, { reviewed });
+  const open = () => openDeployment(file, rpc, signer ?? args.from, { reviewed, budget });
   const readLiveTarget = async (live: OpenDeployment): Promise<Target> => ({
     ...(await (live.replacing
       ? readReplacementTarget(live, live.replacing, signer)

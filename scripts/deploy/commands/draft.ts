@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { getAddress } from "ethers";
 import { readMember } from "../../../committee/commands/keys.ts";
-import { print } from "../../command-line/terminal.ts";
+import { keepTalking, print } from "../../command-line/terminal.ts";
 import { DeployError, openChain } from "../engine/chain.ts";
 import { Plan } from "../engine/plan.ts";
 import { ParametersError } from "../parameters.ts";
@@ -28,7 +28,10 @@ async function showPast(input: PastInput): Promise<void> {
 }
 
 /** Writes the parameters of a gate for this governor, unless `deploy` would refuse them. */
-export async function main({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCommand>): Promise<void> {
+export const main = (options: InputOf<typeof draftCommand>): Promise<void> =>
+  keepTalking(() => draft(options));
+
+async function draft({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCommand>): Promise<void> {
   if (existsSync(out))
     throw new DeployError(`${out} exists: give --out a new file, or move the old one away.`);
 

@@ -31,6 +31,11 @@ const rpc = {
   default: "http://127.0.0.1:8545",
 } as const;
 const passwordFile = { about: "password of the keystore", value: FILE } as const;
+const requests = {
+  about:
+    "the requests after which the search of the deployment's events ends (default: a short search is finished)",
+  value: whole(0, Infinity),
+} as const;
 
 export const deployCommand = defineCommand({
   call: "npx breakwater deploy",
@@ -45,6 +50,7 @@ stands. What takes rights that the deployer lacks is written as a proposal. depl
     "password-file": passwordFile,
     from: { about: "plans for this deployer without its key", value: ADDRESS },
     send: { about: "carries the plan out" },
+    requests,
   },
   example: "--parameters deployments/parameters/ethereum.json --rpc https://… --key keystore://deployer.json",
   read: (values) => values,
@@ -68,13 +74,14 @@ proposals the gate would have stopped. docs/existing-dao.md is the tutorial.`,
 export const checkCommand = defineCommand({
   call: "npx breakwater check",
   about: `Compares a live deployment with its reviewed parameters and this source: code, roles, delays, models, committee, markets
-and policies, a line each. Ends with exit code 1 where anything differs.`,
+and policies, a line each. Ends with exit code 1 where anything differs, or is not known.`,
   options: {
     parameters,
     rpc,
     from: { about: "who deployed, where deployments/ has no record of it", value: ADDRESS },
     watch: { about: "goes on, and shows what changes" },
     "allow-unprotected": { about: "only notes a vault's money that no freeze reaches" },
+    requests,
   },
   example: "--parameters deployments/parameters/ethereum.json --rpc https://…",
   read: (values) => values,

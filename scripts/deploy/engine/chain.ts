@@ -15,6 +15,7 @@ import type { Clock } from "../../../committee/lib/clock.ts";
 import { BreakwaterError } from "../../../committee/lib/errors.ts";
 import { KeyError, loadSigningKey } from "../../../committee/lib/keys/keystore.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { DeploymentEvents } from "./events.ts";
 import type { Sender } from "./plan.ts";
 
 /** The deployment cannot go on; the message says why, and the way out. */
@@ -45,6 +46,8 @@ export interface Chain {
   readonly rpc: Rpc;
   /** The same for ethers. */
   readonly provider: BrowserProvider;
+  /** Of a command that searches them within a budget. */
+  readonly events?: DeploymentEvents | undefined;
 }
 
 export const TIMEOUT_MS = 60_000;

@@ -16,7 +16,7 @@ import {
   recogniseGovernor,
 } from "../../../committee/proposals/chain/governors/table.ts";
 import type { Chain } from "./chain.ts";
-import { eventsOf } from "../checks/roles.ts";
+import { eventsOf } from "./events.ts";
 import { addressFrom, answerOf, askWith } from "../checks/listings.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import { argumentsOf } from "./timelock.ts";
@@ -101,7 +101,7 @@ async function readState(plan: Plan, governor: string, id: bigint): Promise<bigi
 
 interface GovernorSource {
   readonly plan: Plan;
-  readonly chain: Pick<Chain, "rpc">;
+  readonly chain: Pick<Chain, "rpc" | "events">;
   readonly fromBlock?: number | undefined;
 }
 
@@ -138,11 +138,7 @@ async function findUnderWay(
 
   const [targets, values, calldatas] = argumentsOf(steps);
   const wanted = String([targets, values, calldatas]).toLowerCase();
-  const logs = await eventsOf(
-    { rpc: chain.rpc, fromBlock },
-    governor,
-    `ProposalCreated(${CREATED.join()},string)`,
-  );
+  const logs = await eventsOf({ ...chain, fromBlock }, governor, `ProposalCreated(${CREATED.join()},string)`);
 
   const live: { id: bigint; state: bigint; name: string; hash: string }[] = [];
   for (const { data } of logs) {

@@ -10,9 +10,11 @@ import type { Artifact, BuildInfo } from "./artifacts.ts";
 import type { Breakwater } from "../targets/pool/plan.ts";
 import type { Cancelling } from "../targets/pool/core.ts";
 import { ParametersError, parseWith } from "../parameters.ts";
-import { TIMEOUT_MS, openChain } from "./chain.ts";
+import { openChain } from "./chain.ts";
 import { openSteps } from "./plan.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
+import { openEvents } from "./events.ts";
+import type { SearchBudget } from "../../events/budget.ts";
 
 const contractSchema = z.object({ address: z.string(), constructorArguments: z.string() });
 
@@ -101,12 +103,18 @@ export const readRecord = (folder: string, chainId: number): DeploymentRecord | 
 export const readRecordText = (folder: string): string | null =>
   existsSync(fileIn(folder)) ? readFileSync(fileIn(folder), "utf8") : null;
 
+export interface OpenOptions {
+  readonly timeoutMs?: number | undefined;
+  /** Without it, every reading of events searches all blocks since the deployment. */
+  readonly budget?: SearchBudget | undefined;
+}
+
 /** The endpoint's chain, which must be the file's, and what earlier runs of that file have recorded. */
 export async function openRecord(
   file: string,
   { name, chainId }: { readonly name: string; readonly chainId: number },
   url: string,
-  timeoutMs = TIMEOUT_MS,
+  { timeoutMs, budget }: OpenOptions = {},
 ) {
   const chain = await openChain(url, timeoutMs);
   if (chainId !== chain.chainId)
@@ -115,7 +123,8 @@ export async function openRecord(
     );
 
   const folder = join("deployments", name);
-  return { chain, folder, record: readRecord(folder, chainId) };
+  const events = budget && openEvents(chain, name, budget);
+  return { chain: { ...chain, events }, folder, record: readRecord(folder, chainId) };
 }
 
 interface RecordedChain {

@@ -130,6 +130,15 @@ export async function runSimulations({
   }
 }
 
+function refuseGaps({ chain }: Target): void {
+  const gaps = chain.events?.budget.describeGaps() ?? null;
+  if (gaps === null) return;
+
+  throw new DeployError(
+    `This plan may lack steps, because only events show who else has a role and what else waits. ${gaps}`,
+  );
+}
+
 /** Shows the plan, and with a key carries out what that key may. Ends with what others have to do. */
 export async function runTarget(first: Target, key: SigningKey | undefined): Promise<void> {
   const { chain } = first;
@@ -170,5 +179,10 @@ export async function runTarget(first: Target, key: SigningKey | undefined): Pro
   const { waiting = [] } = target;
   if (isUnsent) print("Nothing was sent. Add --send and --key to carry out what that key may.");
   waiting.forEach(print);
-  if (left.length + proposals.length + waiting.length === 0) print(await target.conclude(sent > 0));
+  refuseGaps(target);
+  if (left.length + proposals.length + waiting.length === 0) {
+    const conclusion = await target.conclude(sent > 0);
+    refuseGaps(target);
+    print(conclusion);
+  }
 }

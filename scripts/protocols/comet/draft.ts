@@ -68,6 +68,9 @@ export const readCometMarket: ReadMarket = async (pool, found, at, chain, named)
   };
 };
 
+/** Of the search for a market's last upgrade. */
+const MOST_REQUESTS = 500;
+
 /** A market does not name its Configurator. That is one of Compound's, or whoever has logged a deployment for the market. */
 async function findConfigurator(pool: Hex, at: PinnedReader, { rpc, signal }: Chain): Promise<Hex> {
   const chooseFrom = async (candidates: readonly Hex[]): Promise<Hex | undefined> => {
@@ -79,6 +82,7 @@ async function findConfigurator(pool: Hex, at: PinnedReader, { rpc, signal }: Ch
   if (known !== undefined) return known;
 
   const upgrades = { address: pool, topics: [hashOfText("Upgraded(address)")] };
+  let requests = 0;
   for await (const { logs } of readStretchesBack(
     rpc,
     upgrades,
@@ -94,6 +98,11 @@ async function findConfigurator(pool: Hex, at: PinnedReader, { rpc, signal }: Ch
       const logged = await chooseFrom(receipt?.logs.map(({ address }) => address) ?? []);
       if (logged !== undefined) return logged;
     }
+
+    if (++requests < MOST_REQUESTS) continue;
+    throw new AssessError(
+      `The market ${pool} has no Configurator that Breakwater knows, and ${MOST_REQUESTS} requests for its newest events showed none: name an endpoint that gives more blocks at a time, or write its file as deployments/README.md says.`,
+    );
   }
 
   throw new AssessError(

@@ -182,7 +182,7 @@ describe("Seven node processes over the mesh", function () {
     const doctor = new NodeProcess(configs[0]!, "doctor");
     const code = await doctor.exited;
     expect(code, "peers are not running yet").to.equal(2);
-    expect(doctor.stderr).to.equal("");
+    expect(doctor.stderr.replaceAll(/^Still checking .*\n/gm, "")).to.equal("");
   });
 
   it("has a report accepted from real models", async () => {

@@ -80,6 +80,35 @@ for (const protocol of PROTOCOLS) {
       await slow.readers[0]!.close!();
     });
 
+    it("P6: makes no later round wait while its search of old blocks goes on", async () => {
+      const held = Promise.withResolvers<undefined>();
+      const gate = Promise.withResolvers<undefined>();
+      const { clock, advance } = aClock();
+      const slow = market.startNode({
+        tamper: (method, params) => {
+          const span = blocksOf(method, params) ?? 0;
+          if (span > 10) throw new ChainError("RPC_REFUSED", "Too many blocks.", { tooMuch: true });
+          if (span === 0 || !slow.readers[0]!.isSearching!()) return undefined;
+
+          held.resolve(undefined);
+          return gate.promise.then(() => market.connection.provider.request({ method, params: [...params] }));
+        },
+      });
+      const taker = withPools(PRICES, slow.readers, { ms: 1_000, clock });
+      const head = await slow.rpc.head(NEVER);
+
+      const first = taker.take(head, NEVER);
+      await held.promise;
+      await advance(1_000);
+      await first;
+
+      // The clock stands still, so a round that waited would never end.
+      expect((await taker.take(head, NEVER)).pools![0]).to.include({ book: null });
+      gate.resolve(undefined);
+      expect((await slow.read()).loans).to.have.length(1);
+      await slow.readers[0]!.close!();
+    });
+
     it("P6: is unread when the signal times out, and its search goes on", async () => {
       const [slow, round] = [aHeldNode(), new AbortController()];
       const taking = withPools(PRICES, slow.readers).take(await slow.rpc.head(NEVER), round.signal);

@@ -1,6 +1,6 @@
 import { deflateRawSync, gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { readCloses } from "../../../scripts/market-data/closes.ts";
+import { readCloses, readEveryClose } from "../../../scripts/market-data/closes.ts";
 import { MarketDataError } from "../../../scripts/market-data/errors.ts";
 import { AFolder } from "./a-folder.ts";
 
@@ -231,5 +231,20 @@ describe("readCloses of exchanges' files", () => {
     refuses("ETH-USD.csv", `Date,Close\n${days}`, /holds daily prices/);
     refuses("ETH-USD.csv", `time,volume\n${T0},5\n`, /no column "close" or "price", only time, volume/);
     refuses("ETH-USD.csv", zip({ "a.csv": "1", "b.csv": "2" }), /holds 2 files, unpack it first/);
+  });
+});
+
+describe("A folder of exports", () => {
+  it("lets WETH stand in for ether, and takes an hourly file whose name also gives its length", () => {
+    const folder = new AFolder();
+    const text = `time,close\n${lines((ts, close) => `${ts},${close}`)}`;
+    for (const name of ["BTC-USD.csv", "WETH_usd.csv", "link_usd_90d_1h.csv", "uni_usd_1d.csv"])
+      folder.write(name, text);
+
+    const { closes, notices } = readEveryClose(folder.path);
+    folder.remove();
+
+    expect([...closes.keys()]).to.have.members(["BTC", "ETH", "LINK"]);
+    expect(notices.join()).to.contain("is read as ETH");
   });
 });

@@ -264,7 +264,8 @@ describe("A review of a governor", () => {
     await governor.emit(PLAIN, 1, THIEF, ...governor.drain, 900_000, 990_000, "A grant");
     await governor.answer(STATE, [1], 0);
     await networkHelpers.mine(120_000);
-    let [asked, most]: [number[], number] = [[], 5];
+    let asked: number[] = [];
+    let most = 5;
     const tamper: Tamper = (method, [filter]) => {
       if (method !== "eth_getLogs") return;
       const { fromBlock, toBlock } = filter as Record<string, string>;
@@ -275,10 +276,10 @@ describe("A review of a governor", () => {
     };
     expect(await review(governor, { tamper }).catch(String)).to.contain("no credit");
     expect(existsSync(join(cache, readdirSync(cache)[0]!))).to.equal(true);
-    for (const least of [50_000, 119_000]) {
+    for (const newest of [70_000, -1]) {
       [asked, most] = [[], Infinity];
       expect((await review(governor, { tamper })).votes).to.have.length(1);
-      expect(Math.min(...asked)).to.be.at.least(least);
+      expect(asked.filter((block) => block > newest && block < 119_000)).to.deep.equal([]);
     }
   });
 });

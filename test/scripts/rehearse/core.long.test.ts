@@ -1,14 +1,14 @@
 import { expect } from "chai";
-import { network } from "hardhat";
 import { aUniswapFactory } from "../../committee/jobs/tripwires/aUniswapPool.ts";
 import { deployCore } from "../../fixtures/deployCore.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
 
 describe("A rehearsal on an Aave with the reserves and price adapters of Ethereum Core", function () {
   this.timeout(1_800_000);
 
   it("passes with linked assets, a capped stablecoin, an exchange as reference, and reserves that were frozen before", async () => {
-    const connection = await network.create();
+    const connection = await aHighChain();
     const { aave, pool, tokens, feeds } = await deployCore(connection, { loans: 4, idleUsd: 500_000 });
 
     const price = Number(await aave.oracle.getAssetPrice(tokens["WETH"]!)) / 1e8;

@@ -3,7 +3,6 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { id, parseEther } from "ethers";
-import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { toRpcSource } from "../../../scripts/fork/views.ts";
 import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
@@ -13,6 +12,7 @@ import { sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { VENUS_NETWORK, toRatio } from "../../fixtures/adapters/deployVenus.ts";
 import { SET_FACTOR, aVenusWithALoan } from "../../fixtures/adapters/venusWorld.ts";
 import { readRefusal } from "../../fixtures/aGate.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { aWorkplace, rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
 import { deployFeed, nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
 
@@ -23,7 +23,7 @@ const addHistory = (
   passWeeks(connection, { WETH: weth.feed, WBTC: wbtc.feed, USDC: usdc.feed, LINK: bnb.feed });
 
 async function aCompoundV2() {
-  const connection = await network.create();
+  const connection = await aHighChain();
   const world = await aPoolWithALoan(connection);
   await addHistory(connection, world);
 
@@ -31,7 +31,7 @@ async function aCompoundV2() {
 }
 
 async function aDao() {
-  const connection = await network.create();
+  const connection = await aHighChain();
   const dao = await aFundedDao(connection, { version: "5", clock: "seconds" });
 
   return {
@@ -103,7 +103,7 @@ describe("A rehearsal fails", function () {
   });
 
   it("before any drill on a file whose rounds are too long for the source's pace", async () => {
-    const connection = await network.create();
+    const connection = await aHighChain();
     const { governor } = await aFundedDao(connection, { version: "5", clock: "blocks" });
 
     const rehearsal = rehearseFile(connection.provider, {
@@ -148,7 +148,7 @@ describe("A rehearsal fails", function () {
   });
 
   it("if the reader takes Venus's collateral factor for its liquidation threshold", async () => {
-    const connection = await network.create(VENUS_NETWORK);
+    const connection = await aHighChain(VENUS_NETWORK);
     const world = await aVenusWithALoan(connection, "isolated");
     await world.govern(SET_FACTOR, world.weth.address, toRatio(0.7), toRatio(0.8));
     await addHistory(connection, world);

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { network } from "hardhat";
 import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
 import { describeKind } from "../../fixtures/aDaoWithCanceller.ts";
 import { OLDER_KINDS, SEAT_KINDS } from "../../fixtures/anExistingDao.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
 
 describe("A rehearsal of the gate alone", function () {
@@ -11,7 +11,7 @@ describe("A rehearsal of the gate alone", function () {
 
   for (const kind of [OLDER_KINDS[0]!, ...SEAT_KINDS])
     it(`passes ${describeKind(kind)}`, async () => {
-      const connection = await network.create();
+      const connection = await aHighChain();
       const { governor } = await aFundedDao(connection, kind);
       await connection.networkHelpers.mine(2_000, { interval: 12 });
 
@@ -25,7 +25,7 @@ describe("A rehearsal of the gate alone", function () {
     });
 
   it("passes where reaching the quorum extends a vote, and the timelock holds only dust", async () => {
-    const connection = await network.create();
+    const connection = await aHighChain();
     const { token, deployer } = await aFundedDao(connection, { version: "5", clock: "seconds" });
     const week = 604_800;
 

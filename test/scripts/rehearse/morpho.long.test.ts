@@ -1,20 +1,19 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
-import { network } from "hardhat";
-import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import type { DrillName, DrillReport } from "../../../scripts/rehearse/types.ts";
 import type { ReplayFeed } from "../../../types/ethers-contracts/index.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import type { MetaMorphoVault } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { addUnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";
+import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
 import { deployFeed, nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
 
 const USDC = 10n ** 6n;
 const DRILLS = ["tripled-price", "rungs", "roles", "values"] as const;
 
-const connection = await network.create();
+const connection = await aHighChain();
 const { ethers } = connection;
 
 type Prices = Awaited<ReturnType<typeof deployPrices>>;
@@ -65,7 +64,7 @@ function readBorrowable({ figures }: DrillReport): Readonly<Record<string, numbe
 describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
   this.timeout(1_800_000);
   const place = aWorkplace();
-  let server: Awaited<ReturnType<typeof serveRpc>>;
+  let server: Awaited<ReturnType<typeof aNarrowEndpoint>>;
 
   async function rehearse(pool: string, { feeds }: Prices, drills: readonly DrillName[], named = {}) {
     await passWeeks(connection, feeds);
@@ -74,7 +73,7 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
       LINK: await deployFeed(connection, "LINK", 4n),
     };
 
-    const source = ["--fork", `http://127.0.0.1:${server.port}`, "--pool", pool];
+    const source = ["--fork", server.url, "--pool", pool];
     const prices = [
       ...nameFeeds("--feed", { BTC: feeds.WBTC, ...named }),
       ...nameFeeds("--second", references),
@@ -84,7 +83,7 @@ describe("A rehearsal on a Morpho vault, with drafted parameters", function () {
   }
 
   before(async () => {
-    server = await serveRpc(connection.provider, 0);
+    server = await aNarrowEndpoint(connection);
   });
 
   after(async () => {

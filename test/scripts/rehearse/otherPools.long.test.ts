@@ -1,25 +1,24 @@
 import { globSync } from "node:fs";
 import { expect } from "chai";
-import { network } from "hardhat";
-import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { aPoolWithALoan } from "../../fixtures/adapters/compoundV2World.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
+import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
 import { passWeeks } from "../../fixtures/fork/feeds.ts";
 
-const connection = await network.create();
+const connection = await aHighChain();
 const { ethers } = connection;
 
 describe("A rehearsal with drafted parameters, on a source that cannot list a call's slots", function () {
   this.timeout(1_800_000);
   const place = aWorkplace();
-  let server: Awaited<ReturnType<typeof serveRpc>>;
+  let server: Awaited<ReturnType<typeof aNarrowEndpoint>>;
 
   const rehearse = (pool: string) =>
-    place.rehearse(["--fork", `http://127.0.0.1:${server.port}`, "--pool", pool], "rungs", "roles", "values");
+    place.rehearse(["--fork", server.url, "--pool", pool], "rungs", "roles", "values");
 
   before(async () => {
-    server = await serveRpc(connection.provider, 0);
+    server = await aNarrowEndpoint(connection);
   });
 
   after(async () => {

@@ -1,13 +1,12 @@
 import { rmSync } from "node:fs";
 import { expect } from "chai";
 import { parseEther } from "ethers";
-import { network } from "hardhat";
-import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { copyRepository } from "../../fixtures/aForkedRepository.ts";
+import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
 import { deployFeed, nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
 
-const connection = await network.create();
+const connection = await aHighChain();
 const { ethers } = connection;
 
 /** It lends DAI against WETH, and has one loan. */
@@ -43,16 +42,10 @@ describe("The example lender, in a fork that has its two folders and rows", func
 
   it("gets a draft, a deployment and drills", async () => {
     const { pool, feeds } = await deployLender();
-    const server = await serveRpc(connection.provider, 0);
+    const server = await aNarrowEndpoint(connection);
     const root = copyRepository("reader", "commands");
     const place = aWorkplace(undefined, root);
-    const options = [
-      "--fork",
-      `http://127.0.0.1:${server.port}`,
-      "--pool",
-      pool,
-      ...nameFeeds("--feed", feeds),
-    ];
+    const options = ["--fork", server.url, "--pool", pool, ...nameFeeds("--feed", feeds)];
 
     try {
       const { passed, failures } = await place.rehearse(options, "tripled-price", "rungs", "roles", "values");

@@ -7,7 +7,8 @@ import {
 } from "../../schemas/adaptive-room.ts";
 import { bondSpec } from "../pool/bonds.ts";
 import { DeployError } from "../../engine/chain.ts";
-import { eventsOf, reviewedRoles, roleDifferences } from "../../checks/roles.ts";
+import { reviewedRoles, roleDifferences } from "../../checks/roles.ts";
+import { eventsOf, requireEvents } from "../../engine/events.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { STAGE, answered, checkPolicy, isEnabled } from "../../checks/deployment.ts";
 import type { ModelInput } from "../pool/core.ts";
@@ -175,7 +176,8 @@ async function marketChanges(input: CheckInput): Promise<Batch[]> {
 async function bindingsOf(input: CheckInput): Promise<ReadonlyMap<string, string>> {
   const { parameterFeed } = input.breakwater;
   const bound = new Map<string, string>();
-  for (const log of await eventsOf(
+  for (const log of await requireEvents(
+    "A change of the list of markets",
     input,
     addressOf(parameterFeed),
     "Bound(bytes32,string,address,bytes32)",

@@ -2,7 +2,7 @@ import { concat, id as hashOfText, toBeHex } from "ethers";
 import { Abi } from "../../../../committee/lib/calls.ts";
 import { readChanges } from "./batches.ts";
 import type { Changes } from "./batches.ts";
-import { eventsOf } from "../../checks/roles.ts";
+import { eventsOf } from "../../engine/events.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { addressFrom } from "../../checks/listings.ts";
 import { addressOf, callOf, openSteps, stepOf } from "../../engine/plan.ts";

@@ -15,6 +15,7 @@ export const inputOf = ({ input, chain, fromBlock = 0, ...deployment }: OpenDepl
   ...input,
   ...deployment,
   rpc: chain.rpc,
+  events: chain.events,
   fromBlock,
 });
 

@@ -5,7 +5,8 @@ import { readJsonFile } from "../../../../committee/lib/json-file.ts";
 import { integer } from "../../../../committee/lib/schema.ts";
 import { aaveMarketAt } from "../../../protocols/aave/deploy.ts";
 import { requireAaveVersion } from "../../../protocols/aave/version.ts";
-import { checkRoles, eventsOf } from "../../checks/roles.ts";
+import { checkRoles } from "../../checks/roles.ts";
+import { eventsOf } from "../../engine/events.ts";
 import { answered, checkAllCode, describeOpenReplacement } from "../../checks/deployment.ts";
 import type { Finding } from "../../checks/deployment.ts";
 import { namesAnyOf, openRecord } from "../../engine/record.ts";
@@ -16,6 +17,7 @@ import { readStandingContracts } from "../replacement/standing.ts";
 import type { Replacement } from "../replacement/standing.ts";
 import { identifyReplaced, listSuccessors } from "../replacement/successors.ts";
 import { replacesSchema } from "../../schemas/replaces.ts";
+import type { OpenOptions } from "../../engine/record.ts";
 
 /** Parameters of a deleverager without a committee. */
 const schema = z.strictObject({
@@ -45,7 +47,7 @@ export function isDeleveragerAlone(file: string): boolean {
 export type AloneDeployment = Awaited<ReturnType<typeof openAlone>>;
 
 /** Reads the parameters and plans the deleverager on the endpoint's chain. Its address does not depend on who deploys. */
-export async function openAlone(file: string, url: string) {
+export async function openAlone(file: string, url: string, options: OpenOptions = {}) {
   const source = readJsonFile(file);
   const {
     chainId,
@@ -54,7 +56,7 @@ export async function openAlone(file: string, url: string) {
     replaces = [],
   } = parseWith(schema, () => [], file, source.json, source);
   const name = basename(file, ".json");
-  const { chain, folder, record } = await openRecord(file, { name, chainId }, url);
+  const { chain, folder, record } = await openRecord(file, { name, chainId }, url, options);
   if (record?.contracts["Committee"] !== undefined)
     throw new ParametersError(`${folder}/ records a deployment with a committee: give ${file} another name.`);
 
@@ -105,7 +107,7 @@ function planSuccessor({ provider }: Plan, replacement: Replacement, args: reado
 /** Compares the deleverager's code, its roles and its assets with what was reviewed, one finding each. */
 export async function* checkAlone(deployment: AloneDeployment): AsyncGenerator<Finding> {
   const { chain, plan, contract, record, admin, brake } = deployment;
-  const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 };
+  const source = { ...chain, fromBlock: record?.fromBlock ?? 0 };
 
   const compareRoles = (): Promise<readonly string[]> => {
     const holders = {

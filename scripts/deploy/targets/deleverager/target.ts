@@ -9,6 +9,7 @@ import { listCreations, planDeleveragerTakeover } from "../replacement/steps.ts"
 import { describeReplacement } from "../replacement/words.ts";
 import { openAlone } from "./open.ts";
 import type { AloneDeployment } from "./open.ts";
+import type { OpenOptions } from "../../engine/record.ts";
 
 export function toDeleveragerTarget(deployment: AloneDeployment): Target {
   const { folder, plan, contract, admin, pool, isLive, record } = deployment;
@@ -39,17 +40,24 @@ export function toDeleveragerTarget(deployment: AloneDeployment): Target {
 }
 
 /** The admin both appoints the successor and lets it take over. */
-export async function readDeleveragerTarget(file: string, url: string): Promise<Target> {
-  const deployment = await openAlone(file, url);
+export async function readDeleveragerTarget(
+  file: string,
+  url: string,
+  options: OpenOptions = {},
+): Promise<Target> {
+  const deployment = await openAlone(file, url, options);
   const { replacing, folder, admin, brake, chain, record } = deployment;
-  const target = { ...toDeleveragerTarget(deployment), readAgain: () => readDeleveragerTarget(file, url) };
+  const target = {
+    ...toDeleveragerTarget(deployment),
+    readAgain: () => readDeleveragerTarget(file, url, options),
+  };
   if (replacing === null) return target;
 
   const { plan, replacement } = replacing;
   const { description } = describeReplacement(plan, replacement);
   const creations = await openSteps(listCreations(plan, [replacement]));
   const takeover = await planDeleveragerTakeover(plan, replacement);
-  const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0, admin, brake };
+  const source = { ...chain, fromBlock: record?.fromBlock ?? 0, admin, brake };
   const proposal = {
     executor: admin,
     party: "the admin",

@@ -72,7 +72,7 @@ async function compareRules({ registry }: GateDeployment): Promise<readonly stri
 
 /** Each contract with roles, and the arguments with which its roles are compared. */
 function listRoles({ chain, plan, record, canceller, reviewed }: GateDeployment) {
-  const source = { rpc: chain.rpc, fromBlock: record?.fromBlock ?? 0 };
+  const source = { ...chain, fromBlock: record?.fromBlock ?? 0 };
   const dao = [canceller.timelock];
   const revokers = reviewed.brake === undefined ? dao : [...dao, reviewed.brake];
   const holders = { DEFAULT_ADMIN_ROLE: dao, CONFIGURATOR_ROLE: dao, REVOKER_ROLE: revokers };

@@ -13,6 +13,7 @@ import { openCanceller } from "./canceller/open.ts";
 import { readExistingDao } from "./dao/check-governor.ts";
 import type { ExistingDao } from "./dao/check-governor.ts";
 import { findDefaultRounds } from "./score-window.ts";
+import type { OpenOptions } from "../../engine/record.ts";
 
 /** The rules as the registry holds them in the place of a model: their hash, that of their input, and their description. */
 export const RULES = [RULES_HASH, hashOfText("Breakwater proposal snapshot"), "docs/governance.md"] as const;
@@ -28,9 +29,13 @@ export const DEPLOY_ANEW = "have the DAO end this gate, and then deploy the file
 export type GateDeployment = Awaited<ReturnType<typeof openGate>>;
 
 /** Plans the gate on the endpoint's chain. No address depends on who deploys. */
-export async function openGate(reviewed: GateParameters, url: string, { isChecking = false } = {}) {
+export async function openGate(
+  reviewed: GateParameters,
+  url: string,
+  { isChecking = false, ...options }: OpenOptions & { readonly isChecking?: boolean } = {},
+) {
   const { file, name, brake = ZeroAddress } = reviewed;
-  const { chain, folder, record } = await openRecord(file, reviewed, url);
+  const { chain, folder, record } = await openRecord(file, reviewed, url, options);
   if (record !== undefined && record.members === undefined)
     throw new ParametersError(
       `${folder}/ records a deployment on a lending pool: give ${file} another name.`,
@@ -67,6 +72,7 @@ export async function openGate(reviewed: GateParameters, url: string, { isChecki
   const registry = plan.create("ModelRegistry", [dao.timelock, brake]);
   const committee = plan.create("Committee", [registry, ZeroAddress, dao.timelock, brake]);
   const canceller = gate.planCanceller(plan, { committee, registry });
+  chain.events?.archive.searchAlong([...plan.contracts.map(({ address }) => address), dao.governor]);
 
   // Anybody may make this call, and only once. In the DAO's proposal, a stranger could make the whole proposal fail with it.
   const propose = callOf(registry, "propose", [...RULES]);

@@ -1,7 +1,7 @@
 import type { Signer } from "ethers";
 import { messageOf } from "../../../../committee/lib/errors.ts";
 import { say } from "../../../command-line/terminal.ts";
-import { DeployError } from "../../engine/chain.ts";
+import { DeployError, openChain } from "../../engine/chain.ts";
 import type { FinalitySource } from "../../engine/finality.ts";
 import { CREATE2_FACTORY } from "../../engine/create2-factory.ts";
 import { orNull } from "../../checks/listings.ts";
@@ -12,9 +12,10 @@ import { checkOwnPlan } from "./checks.ts";
 import type { OwnPlan } from "./checks.ts";
 import { findRecordPlace, recordOwn } from "./record.ts";
 import type { RecordPlace } from "./record.ts";
-import { callOf, openSteps, senderOf, stepOf } from "../../engine/plan.ts";
+import { addressOf, callOf, openSteps, senderOf, stepOf } from "../../engine/plan.ts";
 import type { Plan, Sender, Step } from "../../engine/plan.ts";
 import { explainWith, revertDataOf } from "../../engine/record.ts";
+import { createBudget, openEvents, requireEvents } from "../../engine/events.ts";
 
 const CANCEL_GAS = 30_000;
 /** Hex digits of the salt that a call of the factory begins with. */
@@ -92,6 +93,23 @@ async function refuseChanges(
   );
 }
 
+/** Hardhat's provider asks for all blocks at once. Where the endpoint refuses that, they are searched as `deploy` does. */
+async function listScheduled(
+  { connection: { networkConfig }, breakwater: { timelock } }: OwnPlan,
+  fromBlock: number,
+) {
+  try {
+    return await timelock.queryFilter(timelock.filters.CallScheduled(), fromBlock);
+  } catch (error) {
+    if (networkConfig.type !== "http") throw error;
+
+    const chain = await openChain(await networkConfig.url.getUrl());
+    const address = addressOf(timelock);
+    const source = { ...chain, fromBlock, events: openEvents(chain, address, createBudget(Infinity)) };
+    return requireEvents("Going on", source, address, timelock.interface.getEvent("CallScheduled").format());
+  }
+}
+
 /**
  * Where the deployer grants the roles itself, the timelock closes last. So a policy that fails can be mended and set at once.
  * What an earlier run has scheduled and this plan lacks is cancelled, since anybody could execute it.
@@ -99,9 +117,13 @@ async function refuseChanges(
 async function orderSteps(own: OwnPlan, { fromBlock }: RecordPlace): Promise<readonly Step[]> {
   const { plan, deployer, breakwater } = own;
   const { timelock } = breakwater;
-  const scheduled =
-    fromBlock === undefined ? [] : await timelock.queryFilter(timelock.filters.CallScheduled(), fromBlock);
-  const outdated = new Set(scheduled.filter(({ args }) => args.delay === 0n).map(({ args }) => args.id));
+  const scheduled = fromBlock === undefined ? [] : await listScheduled(own, fromBlock);
+  const outdated = new Set(
+    scheduled.flatMap((log) => {
+      const { args } = timelock.interface.parseLog(log) ?? {};
+      return args?.["delay"] === 0n ? String(args["id"]) : [];
+    }),
+  );
   for (const { operation = "" } of plan.steps) outdated.delete(operation);
 
   const cancels = [...outdated].map((id) =>

@@ -5,7 +5,6 @@ import { onOwnProtocol } from "../own-lender/protocol.ts";
 import { planOnProtocol } from "./plan.ts";
 import type { AnyBreakwater } from "./plan.ts";
 import { openCanceller } from "../gate/canceller/open.ts";
-import { TIMEOUT_MS } from "../../engine/chain.ts";
 import { openGovernance } from "./governor.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "../../network-parameters.ts";
@@ -20,6 +19,13 @@ import type { Replacement } from "../replacement/standing.ts";
 import type { Replacing } from "../replacement/steps.ts";
 import { identifyReplaced, listReplacements, listSuccessors } from "../replacement/successors.ts";
 import type { PlannedDeployment } from "../replacement/successors.ts";
+import type { OpenOptions } from "../../engine/record.ts";
+
+interface PoolOptions extends OpenOptions {
+  /** The file as it was read earlier. */
+  readonly reviewed?: ReturnType<typeof readNetworkParameters>;
+  readonly isChecking?: boolean;
+}
 
 /** A reviewed file beside the chain that it is for. */
 export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
@@ -27,16 +33,15 @@ export type OpenDeployment = Awaited<ReturnType<typeof openDeployment>>;
 /**
  * Reads the parameters and plans their deployment on the endpoint's chain.
  * @param payer Deploys where nobody began yet.
- * @param options `reviewed` is the file as it was read earlier.
  */
 export const openDeployment = async (
   file: string,
   url: string,
   payer: string | undefined,
-  { reviewed = readNetworkParameters(file), isChecking = false, timeoutMs = TIMEOUT_MS } = {},
+  { reviewed = readNetworkParameters(file), isChecking = false, ...options }: PoolOptions = {},
 ) => {
   const { name, parameters, members, models, proposers, brake } = reviewed;
-  const { chain, folder, record } = await openRecord(file, reviewed, url, timeoutMs);
+  const { chain, folder, record } = await openRecord(file, reviewed, url, options);
   if (record?.members !== undefined)
     throw new ParametersError(`${folder}/ records a gate without a pool: give ${file} another name.`);
 
@@ -101,6 +106,11 @@ export const openDeployment = async (
   const first = await planWith({});
   const outdated = await outdatedFeeds(first.plan, first.breakwater);
   const { plan, breakwater } = Object.keys(outdated).length === 0 ? first : await planWith(outdated);
+  chain.events?.archive.searchAlong([
+    ...plan.contracts.map(({ address }) => address),
+    protocol.address,
+    ...(reviewed.canceller === undefined ? [] : [reviewed.canceller.governor]),
+  ]);
 
   const replacements = isLive ? await listReplacements({ plan, breakwater }, named.ids, known) : [];
   const replacing = await planSuccessors(replacements, planWith);

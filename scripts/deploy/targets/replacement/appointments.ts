@@ -1,7 +1,8 @@
 // The calls with which a predecessor's admin appoints one successor.
 import { ZeroAddress, zeroPadValue } from "ethers";
-import { eventsOf, hashOf, roleDifferences } from "../../checks/roles.ts";
-import type { EventSource } from "../../checks/roles.ts";
+import { hashOf, roleDifferences } from "../../checks/roles.ts";
+import { requireEvents } from "../../engine/events.ts";
+import type { EventSource } from "../../engine/events.ts";
 import { DeployError } from "../../engine/chain.ts";
 import { callOf, stepOf } from "../../engine/plan.ts";
 import type { Plan, Step } from "../../engine/plan.ts";
@@ -22,8 +23,10 @@ interface Appointing extends EventSource {
 /** A successor follows only the dismissals after its creation, and anybody can create it. */
 async function refuseDismissedBrake(plan: Plan, id: string, predecessor: string, source: Appointing) {
   const { brake = ZeroAddress } = source;
-  const [ofCreation] = await eventsOf(source, findAddress(plan, id), "RoleGranted(bytes32,address,address)");
-  const revocations = await eventsOf(source, predecessor, "RoleRevoked(bytes32,address,address)");
+  const read = (contract: string, event: string) =>
+    requireEvents("A replacement", source, contract, `${event}(bytes32,address,address)`);
+  const [ofCreation] = await read(findAddress(plan, id), "RoleGranted");
+  const revocations = await read(predecessor, "RoleRevoked");
 
   for (const { topics, blockNumber } of revocations) {
     const [, role = "", account] = topics;

@@ -1,10 +1,13 @@
 import { expect } from "chai";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import { blocksOf } from "../../../../committee/chain/slot.ts";
 import { diagnoseProposals } from "../../../../committee/commands/doctor/proposals.ts";
 import type { ProposalNote } from "../../../../committee/jobs/governance/types.ts";
 import type { ProposalsState } from "../../../../committee/jobs/governance/proposal-keeper.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { checksOf } from "../../../fixtures/committee/checksOf.ts";
+import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { NEVER } from "../../proposals/chain/aChainOfLogs.ts";
 import { inSeconds, networkHelpers, openRpc } from "../../proposals/chain/aReadDao.ts";
 
@@ -12,14 +15,18 @@ import { inSeconds, networkHelpers, openRpc } from "../../proposals/chain/aReadD
 const aPatient = async () => {
   const world = await networkHelpers.loadFixture(inSeconds);
   const { riskOracle, committee, multicall, oracle, governor, timelock, token, feed } = world.addresses;
-  const examine = async (given: Record<string, unknown> = {}, proposals: Record<string, unknown> = {}) => {
+  const examine = async (
+    given: Record<string, unknown> = {},
+    proposals: Record<string, unknown> = {},
+    tamper?: Tamper,
+  ) => {
     const { lines, check } = aCheck();
     const dao = { governor, name: "DAO", treasury: [timelock], tokens: [{ address: token, feed }], ...given };
     const config = aConfig({
       chain: { oracle: riskOracle, committee, multicall },
       proposals: { oracle, governors: [dao], ...proposals },
     });
-    await diagnoseProposals({ config, rpc: openRpc(), check }, NEVER);
+    await diagnoseProposals({ config, rpc: openRpc(tamper), check }, NEVER);
     return lines;
   };
   return { world, examine };
@@ -35,6 +42,27 @@ describe("The doctor of proposals", () => {
       "ok governor DAO: 1 proposals since block 0, a treasury of 2000 USD",
     ]);
     expect((await examine({ tokens: [] })).at(-1)).to.contain("no treasury is valued");
+  });
+
+  it("does not search a long history, but says what that costs the node, and fails one that it would hardly finish", async () => {
+    const { examine } = await aPatient();
+    let requests = 0;
+    const narrow: Tamper = (method, params) => {
+      const span = blocksOf(method, params) ?? 0;
+      if (span > 0) requests += 1;
+      if (span > 10) throw new ChainError("RPC_REFUSED", "Too many blocks.", { tooMuch: true });
+    };
+
+    await networkHelpers.mine(50_000);
+    expect((await examine({}, {}, narrow)).at(-1)).to.match(
+      /^ok .*proposals not read.*\nNOTE .* about 5,0\d\d requests/,
+    );
+
+    await networkHelpers.mine(5_000_000);
+    expect((await examine({}, {}, narrow)).at(-1)).to.match(
+      /^FAIL .* about 505,0\d\d requests .* a later "fromBlock"/,
+    );
+    expect(requests).to.be.below(50);
   });
 
   it("names a governor that is not registered, and one that is none", async () => {

@@ -1,7 +1,8 @@
 // The `GuardianSeat` of a governor, and who besides the DAO has rights in it.
 import { ZeroHash, dataSlice, getAddress } from "ethers";
 import type { Chain } from "../../../engine/chain.ts";
-import { eventsOf, roleDifferences } from "../../../checks/roles.ts";
+import { roleDifferences } from "../../../checks/roles.ts";
+import { eventsOf } from "../../../engine/events.ts";
 import { CANCELLER_ROLE } from "../dao/check-governor.ts";
 import type { ExistingDao } from "../dao/check-governor.ts";
 import { answerOf } from "../../../checks/listings.ts";
@@ -33,7 +34,7 @@ export interface SeatInput {
 /** A sentence for each admin but the DAO's timelock, and for each holder of `CANCELLER_ROLE` that is no canceller. */
 export async function listSeatStrangers(input: SeatInput, seat: string): Promise<readonly string[]> {
   const { chain, reader, dao } = input;
-  const source = { rpc: chain.rpc, fromBlock: await findFirstBlock(input, seat) };
+  const source = { ...chain, fromBlock: await findFirstBlock(input, seat) };
   const holders = { DEFAULT_ADMIN_ROLE: [dao.timelock] };
   const sentences: string[] = [];
 
@@ -59,7 +60,7 @@ async function findFirstBlock(input: SeatInput, seat: string): Promise<number> {
   const { chain, dao, deployedIn, governorCreatedIn } = input;
   if (deployedIn === undefined) return governorCreatedIn;
 
-  const source = { rpc: chain.rpc, fromBlock: deployedIn };
+  const source = { ...chain, fromBlock: deployedIn };
   const [first] = await eventsOf(source, seat, "RoleGranted(bytes32,address,address)");
   const [, role, account = ZeroHash] = first?.topics ?? [];
 

@@ -3,7 +3,8 @@ import { dataSlice, getAddress } from "ethers";
 import { NO_EXPIRATION } from "../../../../../committee/proposals/chain/governors/governor.ts";
 import { differencesOf } from "../../../checks/differences.ts";
 import { orNull } from "../../../checks/listings.ts";
-import { eventsOf, hashOf } from "../../../checks/roles.ts";
+import { hashOf } from "../../../checks/roles.ts";
+import { eventsOf } from "../../../engine/events.ts";
 import { addressOf, callOf } from "../../../engine/plan.ts";
 import type { Step } from "../../../engine/plan.ts";
 import { adviseReplacing } from "../../../schemas/replaces.ts";
@@ -193,7 +194,7 @@ async function compareClasses(gate: Gate): Promise<readonly Difference[]> {
 async function listSetTargets({ chain, deployedIn, canceller }: Gate): Promise<readonly string[]> {
   if (deployedIn === undefined) return [];
 
-  const source = { rpc: chain.rpc, fromBlock: deployedIn };
+  const source = { ...chain, fromBlock: deployedIn };
   const logs = await eventsOf(source, addressOf(canceller), "ExemptTargetSet(address,bool)");
   return logs.map(({ topics: [, target = ""] }) => getAddress(dataSlice(target, 12)));
 }

@@ -1,0 +1,106 @@
+// The events of a deployment. They show what no contract lists, such as who has ever had a role.
+import { join } from "node:path";
+import { id as hashOfText } from "ethers";
+import { readAllLogs } from "../../../committee/chain/logs.ts";
+import type { RawLog } from "../../../committee/chain/logs.ts";
+import type { Rpc } from "../../../committee/chain/rpc.ts";
+import { EventArchive } from "../../events/archive.ts";
+import { SearchBudget } from "../../events/budget.ts";
+import { DeployError } from "./chain.ts";
+import type { Chain } from "./chain.ts";
+
+export interface DeploymentEvents {
+  readonly archive: EventArchive;
+  readonly budget: SearchBudget;
+}
+
+export interface EventSource {
+  readonly rpc: Pick<Rpc, "send">;
+  /** No event of the deployment is older. */
+  readonly fromBlock: number;
+  /** Without it, every reading searches all blocks. */
+  readonly events?: DeploymentEvents | undefined;
+}
+
+/** One search finds all of these. Any other event costs a search of its own, without a budget. */
+const TOPICS = [
+  "RoleGranted(bytes32,address,address)",
+  "RoleRevoked(bytes32,address,address)",
+  "CallScheduled(bytes32,uint256,address,uint256,bytes,bytes32,uint256)",
+  "CallSalt(bytes32,bytes32)",
+  "ProposalCreated(uint256,address,address[],uint256[],string[],bytes[],uint256,uint256,string)",
+  "ExemptTargetSet(address,bool)",
+  "Bound(bytes32,string,address,bytes32)",
+  "Unbound(bytes32)",
+  "PolicySet(address,(bytes32,uint16,uint16))",
+  "AssetDisabled(address)",
+  "Submit(bytes4,bytes,uint256)",
+].map(hashOfText);
+
+/** Five minutes at a free key's pace. */
+const MOST_REQUESTS = 1_500;
+const CACHE_FOLDER = join(".breakwater", "events");
+const SIGNAL = new AbortController().signal;
+
+/** @param requests The value of `--requests`. */
+export const createBudget = (requests: number | undefined): SearchBudget =>
+  new SearchBudget(requests, MOST_REQUESTS);
+
+export function openEvents({ chainId, rpc }: Chain, name: string, budget: SearchBudget): DeploymentEvents {
+  const file = join(CACHE_FOLDER, `${chainId}-${name}.json`);
+
+  return { archive: new EventArchive({ rpc, signal: SIGNAL, file, topics: TOPICS, budget }), budget };
+}
+
+/** Also says whether the search has reached the first block. */
+export async function readEvents(
+  { rpc, fromBlock, events }: EventSource,
+  address: string,
+  signatures: string[],
+) {
+  const head = BigInt((await rpc.send("eth_blockNumber", [], SIGNAL)) as string);
+  const topics = signatures.map(hashOfText);
+  const readFrom = (from: bigint) => readAllLogs(rpc, { address, topics: [topics] }, from, head, SIGNAL);
+
+  if (events === undefined || !topics.every((topic) => TOPICS.includes(topic)))
+    return { logs: await readFrom(BigInt(fromBlock)), isWhole: true };
+  if ((await rpc.send("eth_getCode", [address, "latest"], SIGNAL)) === "0x")
+    return { logs: [], isWhole: true };
+
+  const { logs, upTo, gap } = await events.archive.read(address, fromBlock, head);
+  const settled = logs.filter((log) => topics.includes(log.topics[0] ?? ""));
+  const newest = await readFrom(upTo.number < fromBlock ? BigInt(fromBlock) : upTo.number + 1n);
+
+  return { logs: [...settled, ...newest], isWhole: gap === null };
+}
+
+/** Events since the deployment whose first topic is one of these signatures. The source's budget knows if some are missing. */
+export const eventsOf = async (
+  source: EventSource,
+  address: string,
+  ...signatures: string[]
+): Promise<readonly RawLog[]> => (await readEvents(source, address, signatures)).logs;
+
+/**
+ * The same for a plan that would do harm without one of them.
+ * @param need What they are needed for, as the start of a sentence.
+ */
+export async function requireEvents(
+  need: string,
+  source: EventSource,
+  address: string,
+  ...signatures: string[]
+): Promise<readonly RawLog[]> {
+  const { logs, isWhole } = await readEvents(source, address, signatures);
+  if (isWhole) return logs;
+
+  throw new DeployError(
+    `${need} takes all events since the deployment. ${source.events?.budget.describeGaps()}`,
+  );
+}
+
+/** For a reading that lacks an event which the chain's state proves. */
+export function noteWithheldEvents({ events, fromBlock }: EventSource): void {
+  events?.budget.noteGap({ cause: "silence", blocks: 0, newestBlock: fromBlock });
+  events?.archive.forget();
+}
