@@ -24,10 +24,13 @@ describe("The prices of a draft", () => {
 
 describe('The note on a draft\'s "borrowing off"', () => {
   it("gives the lower choice, and counts each stay above a level once", () => {
-    const scores = Array.from({ length: 5_000 }, (_, hour) => (hour % 1_000 < 10 ? 30_00 : 10_00));
+    const scores = Array.from({ length: 5_000 }, (_, hour) =>
+      hour % 1_000 < 10 ? 30_00 : 1_00 + (hour % 900),
+    );
     const note = describeRung({ days: 365, hours: scores.map((scoreBps) => ({ scoreBps, spreadBps: 0 })) });
 
-    expect(note).to.contain("reached 0 times in 365 days. A lower choice is 30 %");
-    expect(note).to.match(/30 %, which the score reached (1 time|5 times)\./);
+    expect(note).to.contain(
+      "reached 0 times in 365 days. A lower choice is 30.0 %, which the score reached 5 times.",
+    );
   });
 });

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { draft } from "../../../scripts/assess/draft/main.ts";
 import { deployCompoundV2 } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
-import { nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
+import { deployFeed, nameFeeds, passWeeks } from "../../fixtures/fork/feeds.ts";
 import { aFolder, listenToErrors, optionsOf } from "./assessing.ts";
 
 describe("A draft of collateral whose feed keeps no history", function () {
@@ -21,15 +21,15 @@ describe("A draft of collateral whose feed keeps no history", function () {
     }));
     const pool = await deployCompoundV2(connection, { markets });
 
+    for (const market of pool.markets) await market.supply(await connection.ethers.provider.getSigner(), 10);
+
     const [WETH, WBTC, USDC] = pool.markets.map(({ feed }) => feed);
     await passWeeks(connection, { WETH: WETH!, WBTC: WBTC!, USDC: USDC! });
-    for (const { symbol, feed } of pool.markets.slice(3)) {
-      const adapter = await connection.ethers.deployContract("CoreFixedAdapter", [
+    for (const symbol of ["cbETH", "rETH"] as const)
+      await pool.oracle.getFunction("setFeed")(
         symbol,
-        await feed.latestAnswer(),
-      ]);
-      await pool.oracle.getFunction("setFeed")(symbol, adapter);
-    }
+        await deployFeed(connection, symbol, BigInt(prices[symbol])),
+      );
 
     const { url, close } = await aNarrowEndpoint(connection);
     const options = optionsOf(
@@ -44,7 +44,8 @@ describe("A draft of collateral whose feed keeps no history", function () {
     const { text } = await draft(folder.path("a.json"), options).finally(close);
 
     expect(text)
-      .to.match(/^cbETH +steered .*ETH\/USD/m)
-      .and.not.match(/^rETH +steered/m);
+      .to.match(/^cbETH +guarded .*ETH\/USD/m)
+      .and.match(/^rETH +left out .*--feed/m);
+    expect(text).to.match(/It leaves out [\d.]+ % of the collateral's value: rETH\./);
   });
 });
