@@ -226,7 +226,9 @@ async function simulate(
     called.flatMap(({ money, call }) => (call?.isRemote ? [] : (money?.token ?? []))),
     MOST_NAMED,
   );
-  const { balances, held } = await readBalances(unique([...tokens, ETHER, ...reached, ...paid]), own, run);
+  const approved = called.flatMap(({ kind, money }) => (kind === "approval" && money ? money.token : []));
+  const watched = unique([...tokens, ETHER, ...reached, ...paid]);
+  const { balances, held } = await readBalances(watched, own, run, approved);
   const gainers = unique([...(proposer ? [proposer] : []), ...named, ...constants]).filter(
     (one) => !own.includes(one),
   );

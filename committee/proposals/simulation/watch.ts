@@ -93,11 +93,15 @@ export async function readChanges(
 export const balanceOf = (token: Hex, holder: Hex): Question =>
   token === ETHER ? { target: ETHER, data: `0x${toWord(holder)}` } : tokenAbi.at(token).balanceOf(holder);
 
-/** The holders' balances that change, and the tokens that they hold. */
+/**
+ * The holders' balances that change, and the tokens that they hold.
+ * @param approved These count as held at any balance, because an allowance also takes what comes in later.
+ */
 export async function readBalances(
   tokens: readonly Hex[],
   holders: readonly Hex[],
   run: Run,
+  approved: readonly Hex[] = [],
 ): Promise<{ readonly balances: Simulation["balances"]; readonly held: readonly (readonly [Hex, Hex])[] }> {
   const pairs = tokens.flatMap((token) => holders.map((holder) => [token, holder] as const));
   const questions = pairs.map(([token, holder]) => balanceOf(token, holder));
@@ -110,7 +114,7 @@ export async function readBalances(
   return {
     balances: all.filter(({ before, after }) => before !== after),
     held: all.flatMap(({ token, holder, after }) =>
-      after && token !== ETHER ? [[token, holder] as const] : [],
+      (after || approved.includes(token)) && token !== ETHER ? [[token, holder] as const] : [],
     ),
   };
 }
