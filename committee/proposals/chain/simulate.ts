@@ -226,15 +226,16 @@ async function simulate(
     called.flatMap(({ money, call }) => (call?.isRemote ? [] : (money?.token ?? []))),
     MOST_NAMED,
   );
+  const votingToken = input.votingToken ?? ETHER;
   const approved = called.flatMap(({ kind, money }) => (kind === "approval" && money ? money.token : []));
-  const watched = unique([...tokens, ETHER, ...reached, ...paid]);
-  const { balances, held } = await readBalances(watched, own, run, approved);
+  const watched = unique([...tokens, ETHER, ...reached, ...paid, votingToken]);
+  const { balances, held } = await readBalances(watched, own, run, [votingToken, ...approved]);
   const gainers = unique([...(proposer ? [proposer] : []), ...named, ...constants]).filter(
     (one) => !own.includes(one),
   );
   const grants = await readGrants(contracts, held, gainers, run);
   const gainedVotes = input.votesAt ? await readGainedVotes(input.votesAt, own, gainers, run) : 0n;
-  const moved = [input.votingToken ?? ETHER, ...balances.map(({ token }) => token), ...paid].filter(
+  const moved = [votingToken, ...balances.map(({ token }) => token), ...paid].filter(
     (one) => one !== input.votesAt,
   );
   // At Venus, what is staked has counted as votes already.

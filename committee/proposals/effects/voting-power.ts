@@ -37,10 +37,7 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
   const isRecorded = snapshot.actions?.every(({ calldata }) => calldata !== null);
   if (token === null || quorum === null || !isRecorded) return [];
 
-  const here = dropPassedOn(
-    effects.filter(({ call }) => !call?.isRemote),
-    snapshot,
-  );
+  const here = effects.filter(({ call }) => !call?.isRemote);
   const moves = here.filter(
     ({ money }) => money && (snapshot.assets[money.token]?.pays ?? money.token) === token,
   );
@@ -63,29 +60,6 @@ export function weighVotingPower(effects: readonly Effect[], snapshot: ProposalS
     to: null,
   } as const;
   return [{ ...effect, severity, sentence, ...(votes >= quorum && { severity: 1, isDecisive: true }) }];
-}
-
-/** Permit2 keeps its allowances itself, so the token does not show them. */
-const PERMIT2_APPROVAL = "approve(address,address,uint160,uint48)";
-
-/** Permit2 pays out of its own allowance in the token. Where the proposal grants enough of that, only that one counts. */
-function dropPassedOn(effects: readonly Effect[], snapshot: ProposalSnapshot): readonly Effect[] {
-  const isKeptThere = ({ call }: Effect): boolean => call?.signature === PERMIT2_APPROVAL;
-
-  return effects.filter((effect) => {
-    if (!isKeptThere(effect)) return true;
-
-    const { target: permit2, money: its } = effect;
-    const alike = effects.filter(
-      ({ kind, money }) => kind === "approval" && money?.token === its?.token && money?.from === its?.from,
-    );
-    const kept = alike.filter((one) => isKeptThere(one) && one.target === permit2);
-    const granted = alike
-      .filter((one) => !isKeptThere(one) && one.to === permit2 && one.call !== null)
-      .slice(-1);
-
-    return isOwn(permit2, snapshot) || countTokens(granted, snapshot) < countTokens(kept, snapshot);
-  });
 }
 
 /** The votes in an amount of the voting token, or behind an amount of any other. */
@@ -113,6 +87,9 @@ function countMoved(token: Hex, snapshot: ProposalSnapshot): bigint {
 
   return larger(gainedVotes + sum(gained), sum(lost));
 }
+
+/** Permit2 keeps its allowances itself, so the token does not show them. */
+const PERMIT2_APPROVAL = "approve(address,address,uint160,uint48)";
 
 /** What others can still get after the simulation: by allowances that it has not spent, and by calls that it has not made. */
 function countPromised(token: Hex, effects: readonly Effect[], snapshot: ProposalSnapshot): bigint {

@@ -160,26 +160,17 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     }
   });
 
-  it("count by an allowance also if the DAO has none of them yet, and once if it goes through Permit2", async () => {
+  it("count by an allowance also if the DAO has none of them yet", async () => {
     const { dao, source, thief, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
     const quarter = dao.percent(1);
     await dao.token.connect(dao.whale).transfer(source, quarter);
     expect(await dao.token.balanceOf(treasury)).to.equal(0);
 
     const reward = act(source, "reward(address,address,uint256)", dao.token.target, thief, quarter);
-    const allowances = [
-      [act(dao.token, "approve(address,uint256)", thief, quarter)],
-      [
-        act(dao.token, "approve(address,uint256)", source.target, quarter),
-        act(source, "approve(address,address,uint160,uint48)", dao.token.target, thief, quarter, 2n ** 40n),
-      ],
-    ];
+    const allowance = act(dao.token, "approve(address,uint256)", thief, quarter);
+    const { why, does } = await reviewer.reviewDraft([reward, allowance], TEXT);
 
-    for (const actions of allowances) {
-      const { why, does } = await reviewer.reviewDraft([reward, ...actions], TEXT);
-
-      expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
-    }
+    expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
   });
 
   it("count with their part if shares are minted to others", async () => {
