@@ -8,6 +8,7 @@ import type { Tools } from "../proposals/chain/payload.ts";
 import { listAppointees } from "../proposals/chain/replaced.ts";
 import type { Simulator } from "../proposals/chain/simulate.ts";
 import { takeProposalSnapshot } from "../proposals/chain/snapshot.ts";
+import { STATE, readStates } from "../proposals/chain/under-way.ts";
 import { EXAMPLE_BANDS, classOf, scoreProposal } from "../proposals/score.ts";
 import type { ProposalScore } from "../proposals/score.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
@@ -76,11 +77,18 @@ export async function examineProposal(
   const marketId = marketIdOf(dao.chainId ?? 0, MARKET_KIND.Proposal, governor, toBeHex(proposal.id, 32));
 
   // What was executed has changed the state that it would be run on.
-  const run = dao.history.executed.has(proposal.id) ? NO_SIMULATOR : simulate;
+  const lacksVoters = isBeyondSearch(proposal, dao.history);
+  const isExecuted = lacksVoters
+    ? (await readStates([proposal.id], dao))[0] === STATE.executed
+    : dao.history.executed.has(proposal.id);
+  const run = isExecuted ? NO_SIMULATOR : simulate;
   const { snapshot, degraded } = await takeProposalSnapshot(proposal, dao, run, { published });
 
   const vote = voteOf(snapshot, governor, marketId);
-  const lacksVoters = isBeyondSearch(proposal, dao.history);
+  // A committee would read the voters.
+  const isDegraded = lacksVoters
+    ? snapshot.actions === null || run.hasFailed({ governor, proposalId: proposal.id })
+    : degraded;
   const unknown: VoteState = { ...vote, state: "unknown", tally: { ...vote.tally, isUnknown: true } };
 
   return async ({ block, at, kind, cancellers, isGateUnknown, history }) => {
@@ -91,7 +99,7 @@ export async function examineProposal(
       (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
-    const review = judge({ ...live, ...doubt }, snapshot, terms.bands, degraded && !lacksVoters);
+    const review = judge({ ...live, ...doubt }, snapshot, terms.bands, isDegraded);
     return notePartialSearch(review, dao.history, lacksVoters);
   };
 }

@@ -1,6 +1,4 @@
 // The settled events of some contracts. They are searched newest first within a budget, and kept for the next run.
-import { rmSync } from "node:fs";
-import { ChainError } from "../../committee/chain/errors.ts";
 import { settledBefore } from "../../committee/chain/log-cursor.ts";
 import { isRefused, readAllLogs, readStretchesBack } from "../../committee/chain/logs.ts";
 import type { LogQuery, RawLog } from "../../committee/chain/logs.ts";
@@ -12,23 +10,21 @@ import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { startProgress } from "../command-line/terminal.ts";
 import { several } from "../report/words.ts";
-import { findFirstBlockWhere } from "./bisect.ts";
 import type { Gap, SearchBudget } from "./budget.ts";
-import { loadEvents, saveEvents } from "./file.ts";
-import type { StoredContract, StoredEvents, StoredLog } from "./file.ts";
-import { addRange, countBlocks, includes, listMissing } from "./ranges.ts";
+import { findCreation, isOutOfQuota, nullIfRefused } from "./creation.ts";
+import { KeptEvents } from "./kept.ts";
+import type { KeptPlace } from "./kept.ts";
+import { countBlocks } from "./ranges.ts";
 import type { Range } from "./ranges.ts";
 
-/** A chain of so few blocks is a local one, and is searched whole without asking. */
-export const SHORT_CHAIN = 100_000n;
-/** A search of fewer requests leaves no file behind. */
-const WORTH_SAVING = 3;
-const SAVE_EVERY_MS = 2_000;
+/** For fewer blocks, a shortcut would cost more than it saves. */
+const SHORT_SEARCH_BLOCKS = 2_000;
+/** An endpoint's logs may trail its head, so each run reads the newest blocks of the last one again. */
+const DOUBTED_BLOCKS = 500;
+/** A shorter search leaves no file behind, so every run repeats it whole. */
+const WORTH_KEEPING = { requests: 25, logs: 1_000 };
 
-export interface ArchiveInput extends Pick<Chain, "rpc" | "signal"> {
-  readonly file: string;
-  /** The first topics of the events that are kept; none means all. */
-  readonly topics: readonly string[];
+export interface ArchiveInput extends Pick<Chain, "rpc" | "signal">, KeptPlace {
   readonly budget: SearchBudget;
 }
 
@@ -39,32 +35,27 @@ export interface SettledEvents {
   readonly gap: Gap | null;
 }
 
-const isOutOfQuota = (error: unknown): boolean =>
-  error instanceof ChainError && error.data["pauseMs"] !== undefined;
-
-export function nullIfRefused(error: unknown): null {
-  if (error instanceof ChainError && !isOutOfQuota(error)) return null;
-  throw error;
+/** One run of a command, or one pass of a watch. */
+interface Pass {
+  readonly number: number;
+  readonly kept: KeptEvents;
+  /** The newest block of the last run; Infinity if there was none. */
+  readonly resumedAt: number;
+  /** Later blocks cost no budget, since their number does not grow with the chain's age. */
+  readonly begunAt: number;
+  readonly triedShortcuts: Set<Hex>;
+  requests: number;
 }
 
 export class EventArchive {
   readonly #input: ArchiveInput;
   /** Each request asks for all of these, because it costs no more than one for a single contract. */
   readonly #contracts = new Set<Hex>();
-  readonly #triedShortcuts = new Set<Hex>();
-  #stored: StoredEvents;
-  #requests = 0;
-  #savedAt = performance.now();
-  /** Blocks that come while the command runs cost no budget, since their number does not grow with the chain's age. */
-  #begunAt: number | undefined;
+  #pass: Pass | undefined;
   #lastReading: Promise<unknown> = Promise.resolve();
 
   constructor(input: ArchiveInput) {
-    const loaded = loadEvents(input.file, input.topics);
-
     this.#input = input;
-    this.#stored = loaded ?? { topics: input.topics, anchor: null, contracts: {} };
-    if (loaded !== null) this.#requests = WORTH_SAVING;
   }
 
   /** Names contracts whose events will be asked for later. */
@@ -80,72 +71,85 @@ export class EventArchive {
     return reading;
   }
 
-  /** Adds the events of one settled block, outside the budget. */
+  /** Adds the events of one settled block to those of the last reading, outside the budget. */
   async fetchBlock(contract: Hex, block: bigint): Promise<readonly RawLog[]> {
-    const { rpc, signal } = this.#input;
-    const logs = await readAllLogs(rpc, this.#toQuery(contract), block, block, signal);
+    const logs = await this.#readLogs(contract, [Number(block), Number(block)]);
 
-    this.#add([contract], [Number(block), Number(block)], logs);
-    this.#save();
+    this.#pass?.kept.add([contract], [Number(block), Number(block)], logs);
+    this.#pass?.kept.save();
     return logs;
   }
 
-  listLogs(contract: Hex, [from, to]: Range): readonly RawLog[] {
-    return this.#find(contract)
-      .logs.filter(({ blockNumber }) => includes([[from, to]], Number(blockNumber)))
-      .sort(
-        (a, b) => Number(a.blockNumber) - Number(b.blockNumber) || Number(a.logIndex) - Number(b.logIndex),
-      );
+  listLogs(contract: Hex, range: Range): readonly RawLog[] {
+    return this.#pass?.kept.listLogs(contract, range) ?? [];
   }
 
-  /** For an endpoint that has kept events to itself: another one should not inherit the gap. */
+  /** For an endpoint that has kept events to itself: the next run begins anew. */
   forget(): void {
-    rmSync(this.#input.file, { force: true });
-    this.#requests = -Infinity;
+    this.#pass?.kept.discard();
   }
 
   async #read(contract: Hex, from: number, head: bigint): Promise<SettledEvents> {
-    const upTo = await this.#anchorAt(settledBefore(head));
+    const { rpc, signal, budget } = this.#input;
+    const upTo = await pastBlock(rpc, settledBefore(head), signal);
     const wanted: Range = [from, Number(upTo.number)];
     this.#contracts.add(contract);
-    this.#begunAt ??= wanted[1];
+
+    const pass = await this.#enterPass(upTo);
+    const { kept } = pass;
 
     try {
-      await this.#tryShortcuts(contract, wanted);
-      const cause = await this.#search(contract, wanted);
+      await this.#tryShortcuts(pass, contract, wanted, head);
+      const cause = await this.#search(pass, contract, wanted);
 
-      const missing = this.#listMissing(contract, wanted);
+      const missing = kept.listMissing(contract, wanted);
       const gap = cause && { cause, blocks: countBlocks(missing), newestBlock: missing[0]?.[1] ?? from };
-      if (gap !== null) this.#input.budget.noteGap(gap);
+      if (gap !== null) budget.noteGap(gap);
 
-      return { logs: this.listLogs(contract, wanted), upTo, gap };
+      return { logs: kept.listLogs(contract, wanted), upTo, gap };
     } finally {
-      this.#save();
+      if (kept.listMissing(contract, wanted).length > 0) kept.makeLasting();
+      kept.save();
     }
   }
 
-  /** Drops all that is stored if the chain was reorganised or made anew. */
-  async #anchorAt(settled: bigint): Promise<SettledEvents["upTo"]> {
-    const { rpc, signal } = this.#input;
-    const { anchor } = this.#stored;
-    const block = await pastBlock(rpc, settled, signal);
+  /** A pass begins with what the file holds, so a watch believes no more than a new run would. */
+  async #enterPass(settled: SettledEvents["upTo"]): Promise<Pass> {
+    const { rpc, signal, budget } = this.#input;
+    const running = this.#pass?.number === budget.pass ? this.#pass : undefined;
+    const kept = running?.kept ?? new KeptEvents(this.#input);
 
-    const isSame = anchor === null || BigInt(anchor.number) === settled;
-    const then = isSame ? block : await rpc.block(BigInt(anchor.number), signal);
-    const holds = anchor !== null && then?.hash === anchor.hash;
-    if (!holds) this.#stored.contracts = {};
-    if (!holds || anchor.number < settled)
-      this.#stored.anchor = { number: Number(settled), hash: block.hash };
+    const held = await kept.anchorAt(settled, async (number) => (await rpc.block(number, signal))?.hash);
+    if (running !== undefined) return running;
 
-    return block;
+    const begunAt = Number(settled.number);
+    if (held !== null) {
+      const doubted: Range = [Math.max(0, held - DOUBTED_BLOCKS), Math.min(held, begunAt)];
+      const logs = await this.#readLogs(kept.contracts, doubted).catch(nullIfRefused);
+      kept.addLogs(logs ?? []);
+    }
+
+    const resumedAt = held ?? Infinity;
+    this.#pass = { number: budget.pass, kept, resumedAt, begunAt, triedShortcuts: new Set(), requests: 0 };
+    return this.#pass;
   }
 
   /** Many endpoints give all events of one contract in one answer. For the others, old state shows where these begin. */
-  async #tryShortcuts(contract: Hex, wanted: Range): Promise<void> {
+  async #tryShortcuts(
+    { kept, triedShortcuts }: Pass,
+    contract: Hex,
+    wanted: Range,
+    head: bigint,
+  ): Promise<void> {
     const { rpc, signal } = this.#input;
-    const missing = this.#listMissing(contract, wanted);
-    if (countBlocks(missing) < SHORT_CHAIN || this.#triedShortcuts.has(contract)) return;
-    this.#triedShortcuts.add(contract);
+    const missing = kept.listMissing(contract, wanted);
+    if (countBlocks(missing) < SHORT_SEARCH_BLOCKS || triedShortcuts.has(contract)) return;
+
+    if (!(await hasCode(rpc, contract, "latest", signal))) {
+      kept.add([contract], [0, wanted[1]], []);
+      return;
+    }
+    triedShortcuts.add(contract);
 
     const whole = {
       ...this.#toQuery(contract),
@@ -154,34 +158,30 @@ export class EventArchive {
     };
     const logs = await rpc.send("eth_getLogs", [whole], signal, undefined, true).catch(nullIfRefused);
     if (Array.isArray(logs) && logs.length > 0) {
-      this.#add([contract], wanted, logs as RawLog[]);
+      kept.add([contract], wanted, logs as RawLog[]);
+      if (logs.length >= WORTH_KEEPING.logs) kept.makeLasting();
       return;
     }
-    if (!includes(missing, 0)) return;
 
-    const existsAt = (block: bigint) => hasCode(rpc, contract, quantity(block), signal);
-    const first = (await findFirstBlockWhere(existsAt, BigInt(wanted[1])).catch(nullIfRefused)) ?? 0n;
-    if (first === 0n) return;
-
-    // Some endpoints say "no code" where they have no state, so the block must have the creation's events too.
-    const ofCreation = (await this.fetchBlock(contract, first).catch(nullIfRefused)) ?? [];
-    if (ofCreation.length > 0) this.#add([contract], [0, Number(first) - 1], []);
+    const oldest = BigInt((missing.at(-1)?.[0] ?? 0) + SHORT_SEARCH_BLOCKS);
+    const creation = await findCreation(this.#input, this.#toQuery(contract), oldest, head);
+    if (creation !== null) kept.add([contract], [0, Math.min(Number(creation) - 1, wanted[1])], []);
   }
 
   /** Resolves with what has ended the search early, or with null. */
-  async #search(contract: Hex, wanted: Range): Promise<Gap["cause"] | null> {
+  async #search(pass: Pass, contract: Hex, wanted: Range): Promise<Gap["cause"] | null> {
     const { rpc, signal, budget } = this.#input;
+    const { kept, begunAt, resumedAt } = pass;
     const contracts = [...this.#contracts];
-    const query = this.#toQuery(contracts.length === 1 ? contract : contracts);
-    const countLeft = (): number => countBlocks(this.#listMissing(contract, wanted));
-    const isNew = (block: number): boolean => block > (this.#begunAt ?? Infinity);
+    const countLeft = (): number => countBlocks(kept.listMissing(contract, wanted));
     const tell = startProgress(countLeft());
 
-    for (const [first, last] of this.#listMissing(contract, wanted)) {
-      const stretches = readStretchesBack(rpc, query, BigInt(first), BigInt(last), signal);
+    for (const [first, last] of kept.listMissing(contract, wanted)) {
+      const stretches = readStretchesBack(rpc, this.#toQuery(contracts), BigInt(first), BigInt(last), signal);
 
       for (let next = last; next >= first;) {
-        if (!isNew(next) && !budget.allowsRequest(countLeft())) return "budget";
+        const isFree = next > begunAt || (next > resumedAt && budget.catchesUp(begunAt - resumedAt));
+        if (!isFree && !budget.allowsRequest(countLeft())) return "budget";
 
         const answer = await stretches
           .next()
@@ -189,11 +189,11 @@ export class EventArchive {
         if (answer === null || answer.done === true) return "endpoint";
 
         const from = Number(answer.value.from);
-        this.#add(contracts, [from, next], answer.value.logs);
-        this.#requests += 1;
-        if (performance.now() - this.#savedAt > SAVE_EVERY_MS) this.#save();
+        kept.add(contracts, [from, next], answer.value.logs);
+        if (++pass.requests >= WORTH_KEEPING.requests) kept.makeLasting();
+        kept.saveNowAndThen();
 
-        if (!isNew(next)) budget.countRequest(next - from + 1, countLeft());
+        if (next <= begunAt) budget.countRequest(next - from + 1, countLeft(), isFree);
         if (budget.willFinish(countLeft()))
           tell(countLeft(), `The events of ${several(countLeft(), "block")} are still to be searched`);
         next = from - 1;
@@ -205,40 +205,21 @@ export class EventArchive {
 
   /** An outage is no end of the history, so the endpoint must still give the logs of a recent block. */
   async #requireService(error: unknown, recent: number): Promise<null> {
-    const { rpc, signal } = this.#input;
     if (!isRefused(error) || isOutOfQuota(error)) throw error;
 
-    await readAllLogs(rpc, this.#toQuery([...this.#contracts]), BigInt(recent), BigInt(recent), signal);
+    await this.#readLogs([...this.#contracts], [recent, recent]);
     return null;
+  }
+
+  #readLogs(address: LogQuery["address"], [from, to]: Range): Promise<readonly RawLog[]> {
+    const { rpc, signal } = this.#input;
+
+    return readAllLogs(rpc, this.#toQuery(address), BigInt(from), BigInt(to), signal);
   }
 
   #toQuery(address: LogQuery["address"]): LogQuery {
     const { topics } = this.#input;
 
     return { address, topics: topics.length === 0 ? [] : [topics] };
-  }
-
-  #find(contract: Hex): StoredContract {
-    return (this.#stored.contracts[contract] ??= { searched: [], logs: [] });
-  }
-
-  #listMissing(contract: Hex, wanted: Range): Range[] {
-    return listMissing(this.#find(contract).searched, wanted);
-  }
-
-  #add(contracts: readonly Hex[], range: Range, logs: readonly RawLog[]): void {
-    for (const contract of contracts) {
-      const known = this.#find(contract);
-
-      for (const log of logs as readonly StoredLog[])
-        if (lowerHex(log.address) === contract && !includes(known.searched, Number(log.blockNumber)))
-          known.logs.push(log);
-      known.searched = addRange(known.searched, range);
-    }
-  }
-
-  #save(): void {
-    if (this.#requests >= WORTH_SAVING) saveEvents(this.#input.file, this.#stored);
-    this.#savedAt = performance.now();
   }
 }

@@ -17,6 +17,7 @@ const FEW_REQUESTS = 25;
 export class SearchBudget {
   readonly #requests: number | undefined;
   readonly #mostRequests: number;
+  #pass = 0;
   #used = 0;
   #widestSpan = 0;
   #hasTold = false;
@@ -36,6 +37,15 @@ export class SearchBudget {
     return this.#gaps;
   }
 
+  get pass(): number {
+    return this.#pass;
+  }
+
+  /** Whether the blocks since the last run are searched besides the usual budget. Otherwise no run would get further back. */
+  catchesUp(blocks: number): boolean {
+    return this.#requests === undefined && this.#estimate(blocks) <= this.#mostRequests;
+  }
+
   allowsRequest(blocksLeft: number): boolean {
     return this.#used < this.#chooseLimit(blocksLeft);
   }
@@ -45,9 +55,9 @@ export class SearchBudget {
   }
 
   /** Says what the search will take, once the endpoint's range of logs has stopped growing. */
-  countRequest(span: number, blocksLeft: number): void {
+  countRequest(span: number, blocksLeft: number, isFree: boolean): void {
     const isSpanKnown = span <= this.#widestSpan;
-    this.#used += 1;
+    if (!isFree) this.#used += 1;
     this.#widestSpan = Math.max(this.#widestSpan, span);
 
     const needed = this.#estimate(blocksLeft);
@@ -60,7 +70,7 @@ export class SearchBudget {
     say(
       this.willFinish(blocksLeft)
         ? `Searching the events of ${several(blocksLeft, "block")}, newest first: ${cost}. If you interrupt it, the next run goes on from there. --requests ends it sooner.`
-        : `Searching all events would take ${cost}. This run searches the newest blocks with ${several(limit, "request")}.`,
+        : `Searching all events would take ${cost}. This run searches ${isFree ? "the blocks since the last one, and then older" : "the newest"} blocks with ${several(limit, "request")}.`,
     );
   }
 
@@ -70,6 +80,7 @@ export class SearchBudget {
 
   /** For a command that looks again and again. */
   renew(): void {
+    this.#pass += 1;
     this.#used = 0;
     this.#gaps = [];
   }

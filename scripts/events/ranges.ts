@@ -4,9 +4,6 @@ export type Range = readonly [from: number, to: number];
 export const countBlocks = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [from, to]) => sum + to - from + 1, 0);
 
-export const includes = (ranges: readonly Range[], block: number): boolean =>
-  ranges.some(([from, to]) => from <= block && block <= to);
-
 /** The result is in order, and no two of its ranges touch. */
 export function addRange(ranges: readonly Range[], added: Range): Range[] {
   const merged: Range[] = [];

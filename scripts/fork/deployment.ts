@@ -19,7 +19,7 @@ import type { Fork } from "./chain.ts";
 import { LOG_FILE, runBreakwater } from "./commands.ts";
 import { createMembers } from "./nodes.ts";
 import type { ForkMember } from "./nodes.ts";
-import { fitToFork, listModels } from "./parameters.ts";
+import { fitToFork, listModels, shortenGovernorPast } from "./parameters.ts";
 import type { Parameters } from "./parameters.ts";
 import { toRpcSource } from "./views.ts";
 
@@ -54,11 +54,12 @@ interface ProposalFile {
 
 export async function deployParameters(fork: Fork, parameters: Parameters, home: string): Promise<Deployed> {
   const members = await createMembers(fork, listModels(parameters, home));
+  const shortened = await shortenGovernorPast(parameters, fork.source);
 
   try {
     const ofSource =
-      parameters.json["canceller"] === undefined ? {} : await planOnSource(fork, parameters, members);
-    writeJson(PARAMETERS_FILE, { ...fitToFork(parameters, fork.chainId, members), ...ofSource });
+      parameters.json["canceller"] === undefined ? {} : await planOnSource(fork, shortened, members);
+    writeJson(PARAMETERS_FILE, { ...fitToFork(shortened, fork.chainId, members), ...ofSource });
 
     if (!parameters.isGateAlone) await giveBonds(fork, members.length);
     await carryOut(fork);

@@ -15,6 +15,7 @@ import { parseWith } from "../deploy/parameters.ts";
 import { writeJson } from "../deploy/engine/record.ts";
 import { DevError } from "../local-chain/errors.ts";
 import { runBreakwater } from "./commands.ts";
+import { findOldestLogs } from "./logs.ts";
 import type { ForkOptions } from "./options.ts";
 import type { Source } from "./source.ts";
 import { toRpcSource } from "./views.ts";
@@ -159,6 +160,27 @@ export function describeStandIns({ json }: Parameters): readonly string[] {
   return members.length === 0
     ? []
     : [`The fork seats its own nodes, so the signers in committee.members were not checked.${ofModels}`];
+}
+
+/** Nodes read a governor's events before they score a proposal, and no drill needs more of them than so many requests give. */
+const GOVERNOR_REQUESTS = 100;
+
+/** The same parameters, with which nodes read only the governor's recent events. */
+export async function shortenGovernorPast(parameters: Parameters, source: Source): Promise<Parameters> {
+  const { data: canceller } = z
+    .looseObject({ fromBlock: z.int().optional() })
+    .safeParse(parameters.json["canceller"]);
+  if (canceller === undefined) return parameters;
+
+  const head = source.block.number;
+  const { logSpan } = await source.readLimits();
+  const fromBlock = Math.min(
+    head,
+    Math.max(findOldestLogs(logSpan, head), head - GOVERNOR_REQUESTS * logSpan),
+  );
+  if (fromBlock <= (canceller.fromBlock ?? 0)) return parameters;
+
+  return { ...parameters, json: { ...parameters.json, canceller: { ...canceller, fromBlock } } };
 }
 
 /** The same parameters for the fork's chain and its members. */

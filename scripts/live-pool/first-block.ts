@@ -6,7 +6,7 @@ import { findSnapshotBlock } from "../../committee/chain/rounds.ts";
 import { id } from "ethers";
 import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
-import { findFirstBlockWhere } from "../events/bisect.ts";
+import { findFirstBlockWhere } from "../events/creation.ts";
 import type { KnownPool } from "./protocol.ts";
 
 /** A chain of so few blocks is searched whole in about one request. */

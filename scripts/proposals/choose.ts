@@ -6,6 +6,9 @@ import { ReviewError } from "./reviewer.ts";
 
 const OPTION = "--from-block";
 
+/** The governor's state shows a proposal that its events lack. */
+export class LostProposalError extends ReviewError {}
+
 /** The proposal with this id, or all that are under way. */
 export async function choose(
   dao: Dao,
@@ -24,7 +27,7 @@ async function find(id: bigint, dao: Dao): Promise<CreatedProposal> {
   if (named !== undefined) return named;
   const [state] = await readStates([id], dao);
   if (state !== null)
-    throw new ReviewError(
+    throw new LostProposalError(
       `${governor} has proposal ${id}, but its calls were not found in its events. ${adviseOnLostEvents(OPTION)}.`,
     );
   const newest = history.proposals.at(-1);

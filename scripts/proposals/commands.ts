@@ -165,4 +165,4 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
 export type ReviewOptions = ReturnType<typeof reviewCommand.read>;
 export type ProposeOptions = ReturnType<typeof proposeCommand.read>;
 export type ReadingOptions = Pick<ReviewOptions, Exclude<keyof typeof reading, "canceller" | "requests">> &
-  Partial<Pick<ReviewOptions, "canceller" | "executor" | "requests" | "id" | "file">>;
+  Partial<Pick<ReviewOptions, "canceller" | "executor" | "requests" | "id" | "file" | "rpc">>;

@@ -8,15 +8,19 @@ import type { GovernorLog, KnownLogs } from "../../committee/proposals/chain/gov
 import { listLost } from "../../committee/proposals/chain/under-way.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
-import { EventArchive, SHORT_CHAIN, nullIfRefused } from "../events/archive.ts";
+import { EventArchive } from "../events/archive.ts";
 import type { SettledEvents } from "../events/archive.ts";
 import { SearchBudget } from "../events/budget.ts";
-import { migrateGovernorFile } from "../events/file.ts";
+import { nullIfRefused } from "../events/creation.ts";
+import { migrateGovernorFile } from "../events/kept.ts";
 import { MOST_REQUESTS } from "../live-pool/options.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { listCreationBlocks } from "./locate.ts";
 
-type Options = Pick<ReadingOptions, "from-block" | "cache" | "requests" | "id" | "file">;
+type Options = Pick<ReadingOptions, "from-block" | "cache" | "requests" | "id" | "file" | "rpc">;
+
+/** A chain of so few blocks is searched whole without asking. */
+export const SHORT_CHAIN = 100_000n;
 
 /** Each takes up to 60 requests to find, and anybody with enough votes can make more. */
 const MOST_LOCATED = 20;
@@ -34,10 +38,11 @@ export async function openLog(chain: Chain, governor: Hex, options: Options): Pr
   if (head < SHORT_CHAIN || settledBefore(head) < from) return open();
 
   const file = join(options.cache, `governor-${chainId}-${governor}.json`);
-  migrateGovernorFile(file, governor);
+  const place = { file, url: options.rpc ?? "", topics: [] };
+  migrateGovernorFile(place, governor);
 
   const budget = new SearchBudget(options.requests, MOST_REQUESTS);
-  const archive = new EventArchive({ rpc, signal, file, topics: [], budget });
+  const archive = new EventArchive({ ...place, rpc, signal, budget });
   const settled = await archive.read(governor, from, head);
   const { upTo, gap } = settled;
   if (gap === null) return open(settled, archive.forget.bind(archive));

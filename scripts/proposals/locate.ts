@@ -6,8 +6,7 @@ import { governorAbi } from "../../committee/lib/abi.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { askAt, readKind } from "../../committee/proposals/chain/governors/table.ts";
 import type { Chain } from "../command-line/chain.ts";
-import { nullIfRefused } from "../events/archive.ts";
-import { findFirstBlockWhere } from "../events/bisect.ts";
+import { findFirstBlockWhere, nullIfRefused } from "../events/creation.ts";
 
 /** The blocks that may hold the proposal's event, the cheapest to find first. */
 export async function* listCreationBlocks(chain: Chain, governor: Hex, id: bigint): AsyncGenerator<bigint> {

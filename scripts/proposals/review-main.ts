@@ -6,7 +6,7 @@ import { daoFor } from "../../committee/proposals/chain/dao.ts";
 import { openChain } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { keepTalking, say } from "../command-line/terminal.ts";
-import { choose } from "./choose.ts";
+import { LostProposalError, choose } from "./choose.ts";
 import type { ReviewOptions } from "./commands.ts";
 import { readDraftFile } from "./draft-file.ts";
 import type { DraftFile } from "./draft-file.ts";
@@ -102,8 +102,13 @@ async function reviewerOf(
     const place = { chainId, block: dao.block, isPartial: dao.history.searchedFrom !== undefined };
     const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
     if (draft) return { ...place, proposals: [await reviewer.reviewDraft(draft, { ...dao, timelock })] };
-    const { chosen, ...doubts } = await choose(dao, options.id, options["from-block"]);
-    // The endpoint may have kept events to itself, and another one should not inherit the gap.
+    const { chosen, ...doubts } = await choose(dao, options.id, options["from-block"]).catch(
+      (error: unknown) => {
+        if (error instanceof LostProposalError) reviewer.log?.forget();
+        throw error;
+      },
+    );
+    // The endpoint may have kept events to itself, and the next run should not inherit the gap.
     if (doubts.missing !== undefined) reviewer.log?.forget();
     const proposals: Review[] = [];
     for (const one of chosen) proposals.push(await reviewer.reviewProposal(one, dao));

@@ -11,7 +11,7 @@ import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
 import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { ReadingOptions } from "./commands.ts";
-import { SHORT_CHAIN } from "../events/archive.ts";
+import { SHORT_CHAIN } from "./events.ts";
 
 /** Finds the borrowers as `assess` does, once for each pool and block. */
 export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): BookReader {

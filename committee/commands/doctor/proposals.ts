@@ -14,7 +14,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { askAt, recogniseGovernor } from "../../proposals/chain/governors/table.ts";
-import { readStretchesBack } from "../../chain/logs.ts";
+import { readAllLogs, readStretchesBack } from "../../chain/logs.ts";
 import { readOptionalView } from "../../chain/views.ts";
 
 type GovernorInput = Omit<DaoInput, "history">;
@@ -96,7 +96,7 @@ async function assertGovernor(governor: Hex, at: PinnedReader): Promise<void> {
 }
 
 /** `doctor` reads a history of up to so many requests itself. */
-const MOST_READ = 300;
+const MOST_READ = 2_000;
 /** A node reads the history at every start, and so many requests take almost six hours at five a second. */
 const MOST_REQUESTS = 100_000;
 
@@ -126,11 +126,21 @@ async function diagnoseGovernor(given: GovernorInput, oracle?: Hex): Promise<str
     );
 
   const isRead = requests <= MOST_READ;
-  const log = createGovernorLog(at.reader, config.governor, BigInt(config.fromBlock));
+  const first = BigInt(config.fromBlock);
+  // An endpoint that has dropped old logs refuses the node's very first request.
+  if (!isRead)
+    await readAllLogs(at.reader, { address: config.governor, topics: [] }, first, first, at.signal);
+
+  const log = createGovernorLog(at.reader, config.governor, first);
   const dao = await readDao({ ...given, history: isRead ? await log.read(block, at.signal) : historyOf([]) });
   if (oracle !== undefined) await assertListens(dao, oracle);
 
-  return isRead ? describeGovernor(dao) : `${describeGovernor(dao, "proposals not read")}\nNOTE  ${cost}.`;
+  if (isRead) return describeGovernor(dao);
+
+  const ofGate = dao.isGateUnknown
+    ? ' Without them it is not known whether a canceller gates this governor: if one does, name it as "canceller".'
+    : "";
+  return `${describeGovernor(dao, "proposals not read")}\nNOTE  ${cost}.${ofGate}`;
 }
 
 function describeGovernor(

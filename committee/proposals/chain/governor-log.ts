@@ -121,7 +121,10 @@ export function createGovernorLog(
       }
       // What was read by numbers is of this block only if the block still stands at its number.
       await assertCanonical(rpc, block, signal);
-      return { ...historyOf([...kept, ...newest]), ...(searchedFrom > fromBlock && { searchedFrom }) };
+      return {
+        ...historyOf([...kept, ...newest]),
+        ...(searchedFrom > fromBlock && { searchedFrom, isWhole: false }),
+      };
     },
   };
 }

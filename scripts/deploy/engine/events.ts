@@ -1,6 +1,6 @@
 // The events of a deployment. They show what no contract lists, such as who has ever had a role.
 import { join } from "node:path";
-import { id as hashOfText } from "ethers";
+import { ZeroHash, id as hashOfText } from "ethers";
 import { readAllLogs } from "../../../committee/chain/logs.ts";
 import type { RawLog } from "../../../committee/chain/logs.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
@@ -22,9 +22,11 @@ export interface EventSource {
   readonly events?: DeploymentEvents | undefined;
 }
 
+const ROLE_GRANTED = "RoleGranted(bytes32,address,address)";
+
 /** One search finds all of these. Any other event costs a search of its own, without a budget. */
 const TOPICS = [
-  "RoleGranted(bytes32,address,address)",
+  ROLE_GRANTED,
   "RoleRevoked(bytes32,address,address)",
   "CallScheduled(bytes32,uint256,address,uint256,bytes,bytes32,uint256)",
   "CallSalt(bytes32,bytes32)",
@@ -46,32 +48,41 @@ const SIGNAL = new AbortController().signal;
 export const createBudget = (requests: number | undefined): SearchBudget =>
   new SearchBudget(requests, MOST_REQUESTS);
 
-export function openEvents({ chainId, rpc }: Chain, name: string, budget: SearchBudget): DeploymentEvents {
+export function openEvents(
+  { chainId, rpc }: Chain,
+  url: string,
+  name: string,
+  budget: SearchBudget,
+): DeploymentEvents {
   const file = join(CACHE_FOLDER, `${chainId}-${name}.json`);
 
-  return { archive: new EventArchive({ rpc, signal: SIGNAL, file, topics: TOPICS, budget }), budget };
+  return { archive: new EventArchive({ rpc, signal: SIGNAL, file, url, topics: TOPICS, budget }), budget };
 }
 
-/** Also says whether the search has reached the first block. */
-export async function readEvents(
-  { rpc, fromBlock, events }: EventSource,
-  address: string,
-  signatures: string[],
-) {
+/** For a reading that lacks an event which the chain's state proves. No later reading counts as whole. */
+export function noteWithheldEvents({ events, fromBlock }: EventSource): void {
+  events?.budget.noteGap({ cause: "silence", blocks: 0, newestBlock: fromBlock });
+  events?.archive.forget();
+}
+
+/** Also says whether these are all. */
+export async function readEvents(source: EventSource, address: string, signatures: string[]) {
+  const { rpc, fromBlock, events } = source;
   const head = BigInt((await rpc.send("eth_blockNumber", [], SIGNAL)) as string);
-  const topics = signatures.map(hashOfText);
+  const topics = [...new Set(signatures)].map(hashOfText);
   const readFrom = (from: bigint) => readAllLogs(rpc, { address, topics: [topics] }, from, head, SIGNAL);
 
   if (events === undefined || !topics.every((topic) => TOPICS.includes(topic)))
     return { logs: await readFrom(BigInt(fromBlock)), isWhole: true };
-  if ((await rpc.send("eth_getCode", [address, "latest"], SIGNAL)) === "0x")
-    return { logs: [], isWhole: true };
 
   const { logs, upTo, gap } = await events.archive.read(address, fromBlock, head);
   const settled = logs.filter((log) => topics.includes(log.topics[0] ?? ""));
   const newest = await readFrom(upTo.number < fromBlock ? BigInt(fromBlock) : upTo.number + 1n);
 
-  return { logs: [...settled, ...newest], isWhole: gap === null };
+  const isDistrusted = events.budget.gaps.some(({ cause }) => cause === "silence");
+  if (isDistrusted) noteWithheldEvents(source);
+
+  return { logs: [...settled, ...newest], isWhole: gap === null && !isDistrusted };
 }
 
 /** Events since the deployment whose first topic is one of these signatures. The source's budget knows if some are missing. */
@@ -82,7 +93,8 @@ export const eventsOf = async (
 ): Promise<readonly RawLog[]> => (await readEvents(source, address, signatures)).logs;
 
 /**
- * The same for a plan that would do harm without one of them.
+ * The same for a plan that would do harm without one of them. The contract must have roles, because the grant at its creation
+ * shows that the endpoint has logs of that age.
  * @param need What they are needed for, as the start of a sentence.
  */
 export async function requireEvents(
@@ -91,16 +103,18 @@ export async function requireEvents(
   address: string,
   ...signatures: string[]
 ): Promise<readonly RawLog[]> {
-  const { logs, isWhole } = await readEvents(source, address, signatures);
-  if (isWhole) return logs;
+  const { logs, isWhole } = await readEvents(source, address, [ROLE_GRANTED, ...signatures]);
+  const wanted = logs.filter(({ topics }) => signatures.some((one) => hashOfText(one) === topics[0]));
+  if (source.events === undefined) return wanted;
 
-  throw new DeployError(
-    `${need} takes all events since the deployment. ${source.events?.budget.describeGaps()}`,
+  const hasCreation = logs.some(
+    ({ topics }) => topics[0] === hashOfText(ROLE_GRANTED) && topics[1] === ZeroHash,
   );
-}
+  const isMissing = (await source.rpc.send("eth_getCode", [address, "latest"], SIGNAL)) === "0x";
+  if (isMissing || (isWhole && hasCreation)) return wanted;
 
-/** For a reading that lacks an event which the chain's state proves. */
-export function noteWithheldEvents({ events, fromBlock }: EventSource): void {
-  events?.budget.noteGap({ cause: "silence", blocks: 0, newestBlock: fromBlock });
-  events?.archive.forget();
+  if (isWhole) noteWithheldEvents(source);
+  throw new DeployError(
+    `${need} takes all events since the deployment. ${source.events.budget.describeGaps()}`,
+  );
 }

@@ -123,7 +123,7 @@ export async function openRecord(
     );
 
   const folder = join("deployments", name);
-  const events = budget && openEvents(chain, name, budget);
+  const events = budget && openEvents(chain, url, name, budget);
   return { chain: { ...chain, events }, folder, record: readRecord(folder, chainId) };
 }
 
@@ -137,23 +137,33 @@ export async function findFromBlock(folder: string, { chainId, provider }: Recor
   return Math.min(readRecord(folder, chainId)?.fromBlock ?? Infinity, await provider.getBlockNumber());
 }
 
+interface PlannedAlone {
+  readonly folder: string;
+  readonly chain: RecordedChain;
+  readonly plan: Plan;
+}
+
+/** Of a gate or a deleverager that is deployed alone. Contracts that stand without a record may be of any age. */
+export async function findFirstEventBlock({ folder, chain, plan }: PlannedAlone): Promise<number> {
+  const isOfAnyAge = !existsSync(fileIn(folder)) && (await openSteps(plan.steps)).length < plan.steps.length;
+
+  return isOfAnyAge ? 0 : findFromBlock(folder, chain);
+}
+
 /**
  * Records a gate or a deleverager that is deployed alone.
  * @param live The record, if its contracts stand.
  */
 export async function recordWithoutMarkets(
-  { folder, chain, plan }: { readonly folder: string; readonly chain: RecordedChain; readonly plan: Plan },
+  { folder, chain, plan }: PlannedAlone,
   live: DeploymentRecord | undefined,
   deployer: string | undefined,
   sections: object,
 ): Promise<void> {
-  // Contracts that stand without a record may be of any age.
-  const isOfAnyAge = !existsSync(fileIn(folder)) && (await openSteps(plan.steps)).length < plan.steps.length;
-
   const about = {
     chainId: chain.chainId,
     deployer: live?.deployer ?? deployer ?? ZeroAddress,
-    fromBlock: isOfAnyAge ? 0 : await findFromBlock(folder, chain),
+    fromBlock: await findFirstEventBlock({ folder, chain, plan }),
     multicall: await findOwnMulticall(chain.provider),
     ...sections,
   };

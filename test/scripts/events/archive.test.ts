@@ -9,13 +9,15 @@ import type { Hex } from "../../../committee/lib/hex.ts";
 import { EventArchive } from "../../../scripts/events/archive.ts";
 import type { ArchiveInput } from "../../../scripts/events/archive.ts";
 import { SearchBudget } from "../../../scripts/events/budget.ts";
-import { migrateGovernorFile } from "../../../scripts/events/file.ts";
+import { migrateGovernorFile } from "../../../scripts/events/kept.ts";
 import { createDice } from "../../simulator/dice.ts";
 
 const FIRST = toBeHex(1, 20) as Hex;
 const SECOND = toBeHex(2, 20) as Hex;
 const SPAN = 10;
 const UNSETTLED = 64;
+/** The requests in which a run reads the newest blocks of the last one again. */
+const REREAD = 51;
 
 interface Filter {
   readonly address: string | readonly string[];
@@ -35,10 +37,19 @@ const aLog = (address: Hex, block: number) => ({
 
 /** Each contract has an event in every block whose number its period divides. A new branch has other periods and hashes. */
 function aChain() {
-  const chain = { head: 1_000, branch: 0, requests: 0, refuse: (_from: number): Error | null => null };
+  const chain = {
+    head: 1_000,
+    branch: 0,
+    requests: 0,
+    createdIn: 0,
+    /** Before this block, the endpoint says that no account has code or money. */
+    oldestState: 0,
+    refuse: (_from: number): Error | null => null,
+    hides: (_block: number): boolean => false,
+  };
   const listBlocks = (contract: Hex, from: number, to: number): number[] =>
     Array.from({ length: to - from + 1 }, (_, i) => from + i).filter(
-      (block) => block % (11 + Number(contract) + 2 * chain.branch) === 0,
+      (block) => block >= chain.createdIn && block % (11 + Number(contract) + 2 * chain.branch) === 0,
     );
 
   function findLogs({ address, fromBlock, toBlock }: Filter) {
@@ -51,12 +62,21 @@ function aChain() {
 
     chain.requests += 1;
     return ([address].flat() as Hex[]).flatMap((one) =>
-      listBlocks(one, from, to).map((block) => aLog(one, block)),
+      listBlocks(one, from, to).flatMap((block) => (chain.hides(block) ? [] : aLog(one, block))),
     );
   }
 
+  function answer(method: string, [first, tag]: readonly unknown[]): unknown {
+    const block = tag === "latest" ? chain.head : Number(tag);
+    if (method === "eth_getCode") return block < Math.max(chain.createdIn, chain.oldestState) ? "0x" : "0x01";
+    if (method === "eth_getBalance") return block < chain.oldestState ? "0x0" : "0x1";
+
+    return method === "eth_getLogs" ? findLogs(first as Filter) : { from: SECOND };
+  }
+
   const rpc = {
-    send: (_: string, [filter]: readonly unknown[]) => Promise.resolve(filter as Filter).then(findLogs),
+    send: (method: string, params: readonly unknown[]) =>
+      Promise.resolve().then(() => answer(method, params)),
     block: (number: bigint) => Promise.resolve({ number, hash: `0x${chain.branch}${number}` } as Block),
   } as unknown as ArchiveInput["rpc"];
 
@@ -76,16 +96,12 @@ describe("A search of events", () => {
     rmSync(folder, { recursive: true });
   });
 
-  function startRun(requests?: number) {
+  const toPlace = (url = "https://one.example") => ({ file: join(folder, "events.json"), url, topics: [] });
+
+  function startRun(requests?: number, url?: string) {
     const budget = new SearchBudget(requests, 200);
     const { signal } = new AbortController();
-    const archive = new EventArchive({
-      rpc: chain.rpc,
-      signal,
-      file: join(folder, "events.json"),
-      topics: [],
-      budget,
-    });
+    const archive = new EventArchive({ ...toPlace(url), rpc: chain.rpc, signal, budget });
     archive.searchAlong([FIRST, SECOND]);
     chain.requests = 0;
 
@@ -121,7 +137,7 @@ describe("A search of events", () => {
     expect(outcomes.size).to.equal(2);
   });
 
-  it("asks once for all contracts, and never again for what a run has searched", async () => {
+  it("asks once for all contracts, and again only for the newest blocks that a run has searched", async () => {
     const first = startRun(50);
     await Promise.all([first.read(FIRST), first.read(SECOND)]);
     expect(chain.requests).to.equal(50);
@@ -129,16 +145,53 @@ describe("A search of events", () => {
 
     const second = startRun();
     await Promise.all([second.read(FIRST), second.read(SECOND)]);
-    expect([chain.requests, second.budget.describeGaps()]).to.deep.equal([44, null]);
+    expect([chain.requests, second.budget.describeGaps()]).to.deep.equal([REREAD + 44, null]);
   });
 
   it("takes as many requests on an old chain as on a younger one, if it cannot finish on either", async () => {
     for (const head of [10_000, 90_000]) {
       chain.head = head;
+      rmSync(toPlace().file, { force: true });
 
       expect((await startRun().read(FIRST)).gap?.cause).to.equal("budget");
       expect(chain.requests).to.equal(150);
     }
+  });
+
+  it("gets further back in each run, although the chain grows by more than a budget in between", async () => {
+    chain.head = 50_000;
+    const left: number[] = [];
+
+    for (let run = 0; run < 3; run++, chain.head += 1_900)
+      left.push((await startRun().read(FIRST)).gap!.blocks);
+
+    expect(left[0]! - left[1]!).to.be.at.least(1_400);
+    expect(left[1]! - left[2]!).to.be.at.least(1_400);
+  });
+
+  it("finds what another endpoint has left out, and what the same one gave late", async () => {
+    const all = chain.listBlocks(FIRST, 1, 936);
+    chain.hides = (block) => block < 300;
+    await startRun().read(FIRST);
+
+    chain.hides = (block) => block > 700;
+    await startRun(undefined, "https://other.example").read(FIRST);
+    chain.hides = () => false;
+
+    expect((await startRun(undefined, "https://other.example").read(FIRST)).blocks).to.deep.equal(all);
+  });
+
+  it("begins at a contract's creation, but not where an endpoint only lacks older state", async () => {
+    chain.head = 90_000;
+    chain.oldestState = 89_880;
+    expect((await startRun().read(FIRST)).gap?.cause).to.equal("budget");
+
+    chain.oldestState = 0;
+    chain.createdIn = 89_880;
+    expect(await startRun(undefined, "https://other.example").read(FIRST)).to.deep.equal({
+      blocks: chain.listBlocks(FIRST, 89_880, 89_936),
+      gap: null,
+    });
   });
 
   it("reads the blocks that come while it runs, although its budget is spent", async () => {
@@ -168,12 +221,12 @@ describe("A search of events", () => {
     const anchor = { number: 936, hash: "0x0936" };
     writeFileSync(file, JSON.stringify({ from: 100, to: 896, isFirst: true, anchor, logs }));
 
-    migrateGovernorFile(file, FIRST);
+    migrateGovernorFile(toPlace(), FIRST);
 
     expect(await startRun().read(FIRST)).to.deep.equal({
       blocks: chain.listBlocks(FIRST, 100, 936),
       gap: null,
     });
-    expect(chain.requests).to.equal(4);
+    expect(chain.requests).to.equal(REREAD + 4);
   });
 });

@@ -59,7 +59,7 @@ describe("An old deployment behind a free endpoint", function () {
     const second = await check();
 
     for (const { said } of [first, second]) expect(said).to.contain(GREEN);
-    expect(first.requests - second.requests).to.be.within(290, 400);
+    expect(first.requests - second.requests).to.be.within(240, 400);
   });
 
   it("is not called sound by an endpoint that leaves out old events, and another one does not inherit that", async () => {
@@ -69,7 +69,11 @@ describe("An old deployment behind a free endpoint", function () {
     endpoint.oldestLogs = 0;
 
     expect(hasFailed).to.equal(true);
-    expect(said).to.contain("OPEN  roles of Committee").and.contain("keeps old logs").and.not.contain(GREEN);
+    expect(said)
+      .to.contain("OPEN  roles of Committee")
+      .and.contain("OPEN  waiting operations")
+      .and.contain("keeps old logs")
+      .and.not.contain(GREEN);
     expect((await check()).said).to.contain(GREEN);
   });
 
@@ -165,6 +169,9 @@ for (const { version, clock } of KINDS)
       expect(said)
         .to.contain("Strict")
         .and.match(/who\s+has\s+voted\s+on\s+this\s+proposal/);
+      expect(said).to.not.contain("would keep this");
+      // Venus's state shows that no gate has its guardian's seat.
+      expect(/not\s+known\s+whether\s+a\s+risk\s+gate/.test(said)).to.equal(version === "5");
       expect(requests).to.be.at.most(600);
     });
 

@@ -71,8 +71,8 @@ async function compareRules({ registry }: GateDeployment): Promise<readonly stri
 }
 
 /** Each contract with roles, and the arguments with which its roles are compared. */
-function listRoles({ chain, plan, record, canceller, reviewed }: GateDeployment) {
-  const source = { ...chain, fromBlock: record?.fromBlock ?? 0 };
+function listRoles({ chain, plan, firstBlock, canceller, reviewed }: GateDeployment) {
+  const source = { ...chain, fromBlock: firstBlock };
   const dao = [canceller.timelock];
   const revokers = reviewed.brake === undefined ? dao : [...dao, reviewed.brake];
   const holders = { DEFAULT_ADMIN_ROLE: dao, CONFIGURATOR_ROLE: dao, REVOKER_ROLE: revokers };

@@ -5,7 +5,7 @@ import { differencesOf } from "../../checks/differences.ts";
 import type { Chain } from "../../engine/chain.ts";
 import { Plan, callOf, stepOf } from "../../engine/plan.ts";
 import type { KnownContract } from "../../engine/plan.ts";
-import { openRecord } from "../../engine/record.ts";
+import { findFirstEventBlock, openRecord } from "../../engine/record.ts";
 import type { DeploymentRecord } from "../../engine/record.ts";
 import { ParametersError } from "../../parameters.ts";
 import type { GateParameters, Rounds } from "../../schemas/gate.ts";
@@ -88,6 +88,8 @@ export async function openGate(
     chain,
     folder,
     record: recorded,
+    /** No event of its contracts is older. */
+    firstBlock: await findFirstEventBlock({ folder, chain, plan }),
     plan,
     dao,
     registry,

@@ -103,9 +103,10 @@ async function listScheduled(
   } catch (error) {
     if (networkConfig.type !== "http") throw error;
 
-    const chain = await openChain(await networkConfig.url.getUrl());
+    const url = await networkConfig.url.getUrl();
+    const chain = await openChain(url);
     const address = addressOf(timelock);
-    const source = { ...chain, fromBlock, events: openEvents(chain, address, createBudget(Infinity)) };
+    const source = { ...chain, fromBlock, events: openEvents(chain, url, address, createBudget(Infinity)) };
     return requireEvents("Going on", source, address, timelock.interface.getEvent("CallScheduled").format());
   }
 }

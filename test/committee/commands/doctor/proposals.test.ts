@@ -58,11 +58,18 @@ describe("The doctor of proposals", () => {
       /^ok .*proposals not read.*\nNOTE .* about 5,0\d\d requests/,
     );
 
+    const pruned: Tamper = (method, params) => {
+      if (method === "eth_getLogs" && (params[0] as { fromBlock: string }).fromBlock === "0x0")
+        throw new ChainError("RPC_REFUSED", "The history is pruned.");
+      return narrow(method, params);
+    };
+    expect((await examine({}, {}, pruned)).at(-1)).to.equal("FAIL governor DAO: The history is pruned.");
+
     await networkHelpers.mine(5_000_000);
     expect((await examine({}, {}, narrow)).at(-1)).to.match(
       /^FAIL .* about 505,0\d\d requests .* a later "fromBlock"/,
     );
-    expect(requests).to.be.below(50);
+    expect(requests).to.be.below(80);
   });
 
   it("names a governor that is not registered, and one that is none", async () => {
