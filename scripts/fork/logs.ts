@@ -11,7 +11,8 @@ import type { AskSource } from "./source-endpoint.ts";
 const MOST_PAGES = 5;
 /** Where a request gives fewer blocks, the fork's nodes get only the logs of so many requests, as from a pruned node. */
 const NARROW_SPAN = 1_000;
-const NARROW_PAGES = 10;
+/** At 10 blocks each, these cover the 200 in which a node looks for the order behind a freeze. */
+const NARROW_PAGES = 25;
 /** No chain undoes a block of this depth. */
 const FINAL_DEPTH = 1_000;
 /** The scope of the pages that a fork at any other block can use too. */

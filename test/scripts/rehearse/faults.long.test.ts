@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { id, parseEther } from "ethers";
+import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { toRpcSource } from "../../../scripts/fork/views.ts";
 import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
@@ -22,8 +23,8 @@ const addHistory = (
 ): Promise<void> =>
   passWeeks(connection, { WETH: weth.feed, WBTC: wbtc.feed, USDC: usdc.feed, LINK: bnb.feed });
 
-async function aCompoundV2() {
-  const connection = await aHighChain();
+async function aCompoundV2(createChain = aHighChain) {
+  const connection = await createChain();
   const world = await aPoolWithALoan(connection);
   await addHistory(connection, world);
 
@@ -205,7 +206,8 @@ describe("A rehearsal fails", function () {
   });
 
   it("if the source answers with empty logs, and says that loans are missing", async () => {
-    const { chain, options } = await aCompoundV2();
+    // Only a search that reaches the pool's first block can show that.
+    const { chain, options } = await aCompoundV2(() => network.create());
     const stalled = toRpcSource((method, params) =>
       method === "eth_getLogs" ? Promise.resolve([]) : chain.request({ method, params }),
     );

@@ -49,6 +49,7 @@ describe("A rehearsal of the gate alone", function () {
     ]);
 
     expect(passed).to.deep.equal(["proposals", "gate"]);
-    expect(report.warnings.join()).to.contain(deployer.address);
+    // Only an endpoint with all logs would name the deployer, who is still the timelock's admin.
+    expect(report.warnings.join()).to.contain("The endpoint does not list");
   });
 });
