@@ -122,15 +122,16 @@ export class EventArchive {
     const held = await kept.anchorAt(settled, async (number) => (await rpc.block(number, signal))?.hash);
     if (running !== undefined) return running;
 
-    const begunAt = Number(settled.number);
-    if (held !== null) {
-      const doubted: Range = [Math.max(0, held - DOUBTED_BLOCKS), Math.min(held, begunAt)];
-      const logs = await this.#readLogs(kept.contracts, doubted).catch(nullIfRefused);
-      kept.addLogs(logs ?? []);
-    }
+    if (held !== null) kept.reopenAfter(held - DOUBTED_BLOCKS);
 
-    const resumedAt = held ?? Infinity;
-    this.#pass = { number: budget.pass, kept, resumedAt, begunAt, triedShortcuts: new Set(), requests: 0 };
+    this.#pass = {
+      number: budget.pass,
+      kept,
+      resumedAt: held ?? Infinity,
+      begunAt: Number(settled.number),
+      triedShortcuts: new Set(),
+      requests: 0,
+    };
     return this.#pass;
   }
 
@@ -180,7 +181,9 @@ export class EventArchive {
       const stretches = readStretchesBack(rpc, this.#toQuery(contracts), BigInt(first), BigInt(last), signal);
 
       for (let next = last; next >= first;) {
-        const isFree = next > begunAt || (next > resumedAt && budget.catchesUp(begunAt - resumedAt));
+        const isDoubted = next <= resumedAt && next > resumedAt - DOUBTED_BLOCKS;
+        const isFree =
+          next > begunAt || isDoubted || (next > resumedAt && budget.catchesUp(begunAt - resumedAt));
         if (!isFree && !budget.allowsRequest(countLeft())) return "budget";
 
         const answer = await stretches

@@ -13,6 +13,8 @@ export interface Gap {
 
 /** A shorter search is over before anybody has read about it. */
 const FEW_REQUESTS = 25;
+/** Five minutes at a free key's pace. */
+const MOST_TO_CATCH_UP = 1_500;
 
 export class SearchBudget {
   readonly #requests: number | undefined;
@@ -43,7 +45,7 @@ export class SearchBudget {
 
   /** Whether the blocks since the last run are searched besides the usual budget. Otherwise no run would get further back. */
   catchesUp(blocks: number): boolean {
-    return this.#requests === undefined && this.#estimate(blocks) <= this.#mostRequests;
+    return this.#requests === undefined && this.#estimate(blocks) <= MOST_TO_CATCH_UP;
   }
 
   allowsRequest(blocksLeft: number): boolean {
@@ -65,12 +67,15 @@ export class SearchBudget {
 
     const cost = `about ${several(needed, "request")} at ${several(this.#widestSpan, "block")} each`;
     const limit = this.#chooseLimit(blocksLeft);
+    const catchingUp = isFree
+      ? `, and with up to ${count(MOST_TO_CATCH_UP)} more for those since the last run`
+      : "";
     this.#hasTold = true;
 
     say(
       this.willFinish(blocksLeft)
         ? `Searching the events of ${several(blocksLeft, "block")}, newest first: ${cost}. If you interrupt it, the next run goes on from there. --requests ends it sooner.`
-        : `Searching all events would take ${cost}. This run searches ${isFree ? "the blocks since the last one, and then older" : "the newest"} blocks with ${several(limit, "request")}.`,
+        : `Searching all events would take ${cost}. This run searches the newest blocks with ${several(limit, "request")}${catchingUp}.`,
     );
   }
 

@@ -1,6 +1,6 @@
 // The events that have been found, with the blocks that have been searched, and the file that holds both between runs.
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { z } from "zod";
 import type { RawLog } from "../../committee/chain/logs.ts";
@@ -23,8 +23,6 @@ const logSchema = z.object({
 });
 
 const fileSchema = z.object({
-  /** A hash of the endpoint's host and of the topics. An endpoint may leave out events, and no other should inherit that. */
-  scope: text,
   /** No searched block is newer. The logs hold for as long as the chain has this block. */
   anchor: anchorSchema,
   searched: z.record(text, z.array(z.tuple([z.int(), z.int()]).readonly())),
@@ -44,6 +42,7 @@ type KeptFile = z.output<typeof fileSchema>;
 type KeptLog = z.output<typeof logSchema>;
 
 export interface KeptPlace {
+  /** The file's name gets a hash of the endpoint's host and of the topics before its ending. */
   readonly file: string;
   /** Of the endpoint. It is not stored. */
   readonly url: string;
@@ -51,10 +50,12 @@ export interface KeptPlace {
   readonly topics: readonly string[];
 }
 
-const toScope = ({ url, topics }: KeptPlace): string =>
-  createHash("sha256")
-    .update([URL.parse(url)?.host, ...topics].join())
-    .digest("hex");
+/** An endpoint may leave out events, and no other one should inherit that. */
+function findFile({ file, url, topics }: KeptPlace): string {
+  const scope = createHash("sha256").update([URL.parse(url)?.host, ...topics].join());
+
+  return file.replace(/\.json$/, `-${scope.digest("hex").slice(0, 12)}.json`);
+}
 
 function readJson(file: string): unknown {
   try {
@@ -78,39 +79,33 @@ export function migrateGovernorFile(place: KeptPlace, governor: string): void {
   const { data } = governorFileSchema.safeParse(readJson(place.file));
   if (data === undefined || data.to < data.from) return;
 
-  writeJson(place.file, {
-    scope: toScope(place),
+  writeJson(findFile(place), {
     anchor: data.anchor,
     searched: { [governor]: [[data.isFirst ? 0 : data.from, data.to]] },
     logs: data.logs.map((log) => ({ ...log, address: governor })),
   });
+  if (existsSync(findFile(place))) rmSync(place.file, { force: true });
 }
 
 export class KeptEvents {
   readonly #file: string;
-  readonly #scope: string;
   readonly #logs = new Map<string, KeptLog>();
   #searched: KeptFile["searched"] = {};
   #anchor: KeptFile["anchor"] | null = null;
   #state: "passing" | "lasting" | "discarded" = "passing";
   #savedAt = performance.now();
 
-  /** Begins empty if there is no such file, or it is damaged, or it has another scope. */
+  /** Begins empty if there is no such file, or it is damaged. */
   constructor(place: KeptPlace) {
-    this.#file = place.file;
-    this.#scope = toScope(place);
+    this.#file = findFile(place);
 
-    const { data } = fileSchema.safeParse(readJson(place.file));
-    if (data?.scope !== this.#scope) return;
+    const { data } = fileSchema.safeParse(readJson(this.#file));
+    if (data === undefined) return;
 
     this.#searched = data.searched;
     this.#anchor = data.anchor;
     this.#state = "lasting";
     this.addLogs(data.logs);
-  }
-
-  get contracts(): readonly string[] {
-    return Object.keys(this.#searched);
   }
 
   /** Resolves with the block up to which the events held before, or drops them all if the chain has another block there. */
@@ -145,6 +140,14 @@ export class KeptEvents {
       this.#searched[contract] = addRange(this.#searched[contract] ?? [], range);
   }
 
+  /** Later blocks count as unsearched again. Their logs stay. */
+  reopenAfter(last: number): void {
+    for (const [contract, ranges] of Object.entries(this.#searched))
+      this.#searched[contract] = ranges.flatMap(([from, to]): Range[] =>
+        from > last ? [] : [[from, Math.min(to, last)]],
+      );
+  }
+
   /** The newest first. */
   listMissing(contract: string, wanted: Range): Range[] {
     return listMissing(this.#searched[contract] ?? [], wanted);
@@ -177,7 +180,7 @@ export class KeptEvents {
     if (this.#state !== "lasting" || this.#anchor === null) return;
 
     const logs = [...this.#logs.values()];
-    writeJson(this.#file, { scope: this.#scope, anchor: this.#anchor, searched: this.#searched, logs });
+    writeJson(this.#file, { anchor: this.#anchor, searched: this.#searched, logs });
     this.#savedAt = performance.now();
   }
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -17,7 +17,7 @@ const SECOND = toBeHex(2, 20) as Hex;
 const SPAN = 10;
 const UNSETTLED = 64;
 /** The requests in which a run reads the newest blocks of the last one again. */
-const REREAD = 51;
+const REREAD = 50;
 
 interface Filter {
   readonly address: string | readonly string[];
@@ -151,7 +151,7 @@ describe("A search of events", () => {
   it("takes as many requests on an old chain as on a younger one, if it cannot finish on either", async () => {
     for (const head of [10_000, 90_000]) {
       chain.head = head;
-      rmSync(toPlace().file, { force: true });
+      for (const file of readdirSync(folder)) rmSync(join(folder, file));
 
       expect((await startRun().read(FIRST)).gap?.cause).to.equal("budget");
       expect(chain.requests).to.equal(150);
@@ -179,6 +179,23 @@ describe("A search of events", () => {
     chain.hides = () => false;
 
     expect((await startRun(undefined, "https://other.example").read(FIRST)).blocks).to.deep.equal(all);
+  });
+
+  it("doubts the last run's newest blocks until it has read them again, and catches up only with a short pause", async () => {
+    chain.hides = (block) => block > 700;
+    await startRun().read(FIRST);
+    chain.hides = () => false;
+
+    chain.head += 1_000;
+    chain.refuse = (from) => (from < 900 ? new ChainError("NO_ENDPOINT", "Down.") : null);
+    expect(await startRun().read(FIRST).catch(String)).to.contain("Down.");
+
+    chain.refuse = () => null;
+    expect((await startRun().read(FIRST)).blocks).to.deep.equal(chain.listBlocks(FIRST, 1, 1_936));
+
+    chain.head += 20_000;
+    expect((await startRun().read(FIRST)).gap?.cause).to.equal("budget");
+    expect(chain.requests).to.equal(150);
   });
 
   it("begins at a contract's creation, but not where an endpoint only lacks older state", async () => {
@@ -227,6 +244,6 @@ describe("A search of events", () => {
       blocks: chain.listBlocks(FIRST, 100, 936),
       gap: null,
     });
-    expect(chain.requests).to.equal(REREAD + 4);
+    expect(chain.requests).to.equal(REREAD);
   });
 });
