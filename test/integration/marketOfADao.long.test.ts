@@ -14,7 +14,7 @@ import { checkDeployment } from "../../scripts/deploy/checks/deployment.ts";
 import { planBreakwater } from "../../scripts/deploy/breakwater.ts";
 import { addressOf, Plan, carryOut, senderOf } from "../../scripts/deploy/engine/plan.ts";
 import { checksumOf, proposedSteps, writeProposal } from "../../scripts/deploy/engine/proposal.ts";
-import { verificationInput } from "../../scripts/deploy/engine/record.ts";
+import { verificationInput } from "../../scripts/deploy/engine/verification.ts";
 import { deployAave } from "../fixtures/deployAave.ts";
 import { modelHashOf, SCHEMA_HASH, someMembers } from "../fixtures/deployOracle.ts";
 import { testParameters } from "../fixtures/testParameters.ts";

@@ -1,8 +1,7 @@
 import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import type { Block } from "../../chain/chain-reader.ts";
-import type { AaveBook } from "../../pool/aave/accounts.ts";
-import type { PoolTerms, Question } from "../../pool/probes.ts";
+import type { Question } from "../../pool/probes.ts";
 import { addressesIn } from "../decode/arguments.ts";
 import { decodeActions, flatten } from "../decode/calls.ts";
 import { ETHER, effectsOf } from "../effects/called.ts";
@@ -10,11 +9,11 @@ import { wantedBy } from "../effects/observed.ts";
 import type { ProposalJson, ProposalSnapshot, Simulation } from "../snapshot.ts";
 import { constantsIn, readCreated, readRebuilt } from "../simulation/code.ts";
 import { readEvents } from "../simulation/events.ts";
-import { compareLoans } from "../simulation/loans.ts";
-import type { BookReader, LoansEffect } from "../simulation/loans.ts";
+import { readLoans } from "../simulation/loans.ts";
+import type { BookReader } from "../simulation/loans.ts";
 import { findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
-import type { Payload, Run, SimulatingReader } from "../simulation/run.ts";
+import type { Payload, SimulatingReader } from "../simulation/run.ts";
 import { SLOTS, roleOf, powersOf, readBalances, readChanges, readGrants } from "../simulation/watch.ts";
 import type { Canceller } from "./canceller.ts";
 import { readGainedTokens, readGainedVotes } from "../simulation/voting-power.ts";
@@ -265,34 +264,6 @@ const isProxy = (code: Hex): boolean =>
 /** The lists that have something in them. */
 const filled = <T extends Record<string, readonly unknown[]>>(lists: T): Partial<T> =>
   Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)) as Partial<T>;
-
-/** What the health of a loan, or its room, is made of. */
-const TERMS = new Set(
-  "ltv threshold collateralFactor price eModeCollateral eModeLtvZero"
-    .split(" ")
-    .concat("price source", "price oracle"),
-);
-
-async function readLoans(
-  markets: readonly PoolTerms[],
-  changes: NonNullable<Simulation["changes"]>,
-  run: Run,
-  readBook: (pool: Hex) => Promise<AaveBook | null>,
-): Promise<{ loans: LoansEffect[]; unreadLoans: Hex[] }> {
-  const moved = new Set(
-    changes.flatMap(({ target, what, before, after }) => (TERMS.has(what) && before !== after ? target : [])),
-  );
-  const found = { loans: [] as LoansEffect[], unreadLoans: [] as Hex[] };
-  for (const { pool } of markets.filter(({ pool, parts }) =>
-    [pool, ...parts].some((one) => moved.has(one)),
-  )) {
-    const book = await readBook(pool);
-    const effect = book && (await compareLoans(pool, book, run));
-    if (effect === null) found.unreadLoans.push(pool);
-    else found.loans.push(effect);
-  }
-  return found;
-}
 
 /** Who makes the calls of a snapshot; null if it does not say, or has none. */
 export const payloadOf = ({ actions, accounts }: ProposalSnapshot): Payload | null =>

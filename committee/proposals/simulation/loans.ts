@@ -8,7 +8,7 @@ import { accountData, collateralValue, isDue } from "../../pool/aave/accounts.ts
 import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave/accounts.ts";
 import type { PoolReader } from "../../pool/pools.ts";
 import { answersOf, withMuchGas } from "../../pool/probes.ts";
-import type { Ask } from "../../pool/probes.ts";
+import type { Ask, PoolTerms } from "../../pool/probes.ts";
 import type { Simulation } from "../snapshot.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { NoSimulation, openRun } from "./run.ts";
@@ -148,4 +148,32 @@ function roomOf({ collateral, eMode }: Account, debt: bigint, { reserves, eModes
     return total + (collateralValue(scaled, one) * ltvBps) / 10_000n;
   }, 0n);
   return most > debt ? most - debt : 0n;
+}
+
+/** What the health of a loan, or its room, is made of. */
+const TERMS = new Set(
+  "ltv threshold collateralFactor price eModeCollateral eModeLtvZero"
+    .split(" ")
+    .concat("price source", "price oracle"),
+);
+
+export async function readLoans(
+  markets: readonly PoolTerms[],
+  changes: NonNullable<Simulation["changes"]>,
+  run: Run,
+  readBook: (pool: Hex) => Promise<AaveBook | null>,
+): Promise<{ loans: LoansEffect[]; unreadLoans: Hex[] }> {
+  const moved = new Set(
+    changes.flatMap(({ target, what, before, after }) => (TERMS.has(what) && before !== after ? target : [])),
+  );
+  const found = { loans: [] as LoansEffect[], unreadLoans: [] as Hex[] };
+  for (const { pool } of markets.filter(({ pool, parts }) =>
+    [pool, ...parts].some((one) => moved.has(one)),
+  )) {
+    const book = await readBook(pool);
+    const effect = book && (await compareLoans(pool, book, run));
+    if (effect === null) found.unreadLoans.push(pool);
+    else found.loans.push(effect);
+  }
+  return found;
 }

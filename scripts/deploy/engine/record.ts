@@ -1,18 +1,18 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join, posix } from "node:path";
+import { dirname, join } from "node:path";
 import { ZeroAddress } from "ethers";
 import type { ErrorDescription, Interface, Provider } from "ethers";
 import { z } from "zod";
 import { readJsonFile } from "../../../committee/lib/json-file.ts";
 import { findOwnMulticall } from "../test-chain/setup.ts";
 import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
-import type { Artifact, BuildInfo } from "./artifacts.ts";
 import type { Breakwater } from "../targets/pool/plan.ts";
 import type { Cancelling } from "../targets/pool/core.ts";
 import { ParametersError, parseWith } from "../parameters.ts";
 import { openChain } from "./chain.ts";
 import { openSteps } from "./plan.ts";
 import type { Plan, PlannedContract } from "./plan.ts";
+import { verificationInput } from "./verification.ts";
 import { openEvents } from "./events.ts";
 import type { SearchBudget } from "../../events/budget.ts";
 
@@ -273,44 +273,6 @@ export const writeJson = (file: string, json: object): void => {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.partial`, `${JSON.stringify(json, null, 2)}\n`);
   renameSync(`${file}.partial`, file);
-};
-
-const IMPORT = /^\s*import\s(?:[^"';]*\sfrom\s+)?["']([^"']+)["']/gm;
-
-/** Solidity's standard JSON input of one contract: its source and what that imports, and no other. */
-export const verificationInput = (artifact: Artifact, libraries: readonly PlannedContract[]): object => {
-  const { input } = readBuildInfo(artifact);
-  const sources: Record<string, { readonly content: string }> = {};
-  const visit = (name: string): void => {
-    const source = input.sources[name];
-    if (source === undefined || name in sources) return;
-    sources[name] = { content: source.content };
-    for (const [, path = ""] of source.content.matchAll(IMPORT)) visit(importedBy(name, path, input));
-  };
-  visit(artifact.inputSourceName);
-  const linked = Object.entries(artifact.linkReferences).map(([source, names]) => [
-    source,
-    Object.fromEntries(
-      Object.keys(names).map((name) => [name, libraries.find(({ id }) => id === name)?.address]),
-    ),
-  ]);
-  const outputSelection = { "*": { "*": ["abi", "evm.bytecode", "evm.deployedBytecode", "metadata"] } };
-  return {
-    language: input.language,
-    sources,
-    settings: { ...input.settings, outputSelection, libraries: Object.fromEntries(linked) as object },
-  };
-};
-
-/** The source that an import names: beside it, or by the longest remapping. */
-const importedBy = (from: string, path: string, { settings }: BuildInfo["input"]): string => {
-  if (path.startsWith(".")) return posix.join(posix.dirname(from), path);
-  const remappings = (settings.remappings ?? []).map((text) => /^(?:(.*?):)?(.*?)=(.*)$/.exec(text) ?? []);
-  const [best] = remappings
-    .filter(([, context = "", prefix = ""]) => from.startsWith(context) && path.startsWith(prefix))
-    .sort(([, a = "", b = ""], [, c = "", d = ""]) => c.length - a.length || d.length - b.length);
-  const [, , prefix = "", target = ""] = best ?? [];
-  return `${target}${path.slice(prefix.length)}`;
 };
 
 /** What a contract of the plan says in revert data, or else any contract of the project. */

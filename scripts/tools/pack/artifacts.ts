@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { namesOfImmutables, readArtifact } from "../../deploy/engine/artifacts.ts";
 import type { Artifact, BuildInfo } from "../../deploy/engine/artifacts.ts";
-import { verificationInput } from "../../deploy/engine/record.ts";
+import { verificationInput } from "../../deploy/engine/verification.ts";
 import { findFiles, read } from "./sources.ts";
 import type { Write } from "./sources.ts";
 import type { ThirdPartyUse } from "./third-party.ts";

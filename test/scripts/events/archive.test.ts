@@ -44,8 +44,8 @@ function aChain() {
     createdIn: 0,
     /** Before this block, the endpoint says that no account has code or money. */
     oldestState: 0,
-    refuse: (_from: number): Error | null => null,
-    hides: (_block: number): boolean => false,
+    refuse: (() => null) as (from: number) => Error | null,
+    hides: (() => false) as (block: number) => boolean,
   };
   const listBlocks = (contract: Hex, from: number, to: number): number[] =>
     Array.from({ length: to - from + 1 }, (_, i) => from + i).filter(
