@@ -3,7 +3,6 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { id, parseEther } from "ethers";
-import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { toRpcSource } from "../../../scripts/fork/views.ts";
 import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
@@ -23,8 +22,8 @@ const addHistory = (
 ): Promise<void> =>
   passWeeks(connection, { WETH: weth.feed, WBTC: wbtc.feed, USDC: usdc.feed, LINK: bnb.feed });
 
-async function aCompoundV2(createChain = aHighChain) {
-  const connection = await createChain();
+async function aCompoundV2() {
+  const connection = await aHighChain();
   const world = await aPoolWithALoan(connection);
   await addHistory(connection, world);
 
@@ -204,17 +203,20 @@ describe("A rehearsal fails", function () {
 
     expect(failures).to.include("The owner could not restore the supplying of WETH.");
   });
+});
 
-  it("if the source answers with empty logs, and says that loans are missing", async () => {
-    // Only a search that reaches the pool's first block can show that.
-    const { chain, options } = await aCompoundV2(() => network.create());
+describe("A rehearsal on a source that answers with empty logs", function () {
+  this.timeout(900_000);
+
+  it("opens its own loans, and warns that the pool's are missing", async () => {
+    const { chain, options } = await aCompoundV2();
     const stalled = toRpcSource((method, params) =>
       method === "eth_getLogs" ? Promise.resolve([]) : chain.request({ method, params }),
     );
 
-    const { code, report } = await rehearseOn(stalled, options, ["rungs"]);
+    const { drills, report } = await rehearseOn(stalled, options, ["rungs"]);
 
-    expect(code).to.equal(1);
-    expect(report.warnings.join()).to.contain("name an endpoint with all logs");
+    expect(drills.rungs.notes?.join()).to.contain("the drill opened its own");
+    expect(report.warnings.join()).to.contain("name another endpoint in --fork");
   });
 });
