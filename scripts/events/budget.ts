@@ -67,9 +67,10 @@ export class SearchBudget {
 
     const cost = `about ${several(needed, "request")} at ${several(this.#widestSpan, "block")} each`;
     const limit = this.#chooseLimit(blocksLeft);
-    const catchingUp = isFree
-      ? `, and with up to ${count(MOST_TO_CATCH_UP)} more for those since the last run`
-      : "";
+    const catchingUp =
+      isFree && this.#requests === undefined
+        ? `, and with up to ${count(MOST_TO_CATCH_UP)} more for those since the last run`
+        : "";
     this.#hasTold = true;
 
     say(
