@@ -15,7 +15,8 @@ import type { Clock } from "../../../committee/lib/clock.ts";
 import { BreakwaterError } from "../../../committee/lib/errors.ts";
 import { KeyError, loadSigningKey } from "../../../committee/lib/keys/keystore.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
-import type { DeploymentEvents } from "./events.ts";
+import type { EventArchive } from "../../events/archive.ts";
+import type { SearchBudget } from "../../events/budget.ts";
 import type { Sender } from "./plan.ts";
 
 /** The deployment cannot go on; the message says why, and the way out. */
@@ -38,6 +39,11 @@ export async function readKey(uri: string, passwordFile: string | undefined): Pr
     if (!(error instanceof KeyError) || error.code !== "PASSWORD_WRONG") throw error;
     throw new DeployError("The keystore of --key does not open with the password in --password-file.", error);
   }
+}
+
+export interface DeploymentEvents {
+  readonly archive: EventArchive;
+  readonly budget: SearchBudget;
 }
 
 /** A chain behind an endpoint. */

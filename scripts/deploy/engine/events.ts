@@ -7,12 +7,7 @@ import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { EventArchive } from "../../events/archive.ts";
 import { SearchBudget } from "../../events/budget.ts";
 import { DeployError } from "./chain.ts";
-import type { Chain } from "./chain.ts";
-
-export interface DeploymentEvents {
-  readonly archive: EventArchive;
-  readonly budget: SearchBudget;
-}
+import type { Chain, DeploymentEvents } from "./chain.ts";
 
 export interface EventSource {
   readonly rpc: Pick<Rpc, "send">;
