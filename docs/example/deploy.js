@@ -20,7 +20,9 @@ const draft = JSON.parse(readFileSync("pearl.json", "utf8"));
 // What does not depend on the asset's scores is as in the package's example. The lender has one rung, the freeze.
 const { lent, deleverager, ...example } = fitToCommittee(await readParameters("localhost"), signers.length);
 const { emergency, ...ladder } = example.guardian.WETH;
-const freeze = { ...ladder.rungs.borrowOff, ...draft.rung };
+
+// The drafted level of 67 % is about the most that the rehearsal's crash reaches, so this lender freezes sooner.
+const freeze = { ...ladder.rungs.borrowOff, ...draft.rung, enterBps: 60_00 };
 const rungs = { borrowOff: null, ltvZero: null, freeze, pause: null };
 
 const parameters = {
