@@ -79,8 +79,12 @@ export type Route = (world: World, amount: bigint) => Action[];
 
 export const load = () => networkHelpers.loadFixture(aWorld);
 
-export const pay: Route = ({ dollar, thief }, amount) => [act(dollar, "transfer(address,uint256)", thief, amount)];
-export const allow: Route = ({ dollar, thief }, amount) => [act(dollar, "approve(address,uint256)", thief, amount)];
+export const pay: Route = ({ dollar, thief }, amount) => [
+  act(dollar, "transfer(address,uint256)", thief, amount),
+];
+export const allow: Route = ({ dollar, thief }, amount) => [
+  act(dollar, "approve(address,uint256)", thief, amount),
+];
 
 const fetchDollars: Route = ({ source, dollar }, amount) => [
   act(source, "withdraw(address,uint256)", dollar.target, amount),
