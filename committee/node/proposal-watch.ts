@@ -2,6 +2,7 @@ import type { GovernorConfig } from "../config.ts";
 import type { CancelKeeper } from "../jobs/governance/cancel.ts";
 import { findClass } from "../jobs/governance/news.ts";
 import type { News } from "../jobs/governance/news.ts";
+import { NodeLog } from "../jobs/governance/node-log.ts";
 import { GovernorWatch } from "../jobs/governance/watch.ts";
 import { warnOfOutdatedGate } from "../lib/gate-words.ts";
 import type { Hex } from "../lib/hex.ts";
@@ -12,7 +13,6 @@ import type { WatchedVotes } from "../page/types.ts";
 import { listOutdated } from "../proposals/chain/canceller.ts";
 import type { Canceller } from "../proposals/chain/canceller.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
-import { createGovernorLog } from "../proposals/chain/governor-log.ts";
 import type { Tools } from "../proposals/chain/payload.ts";
 import { createPublished } from "../proposals/chain/published.ts";
 import { createSimulator } from "../proposals/chain/simulate.ts";
@@ -39,7 +39,7 @@ export class ProposalWatch implements NodeJob {
   #running: readonly Promise<void>[] = [];
 
   constructor(deps: ChainDeps, node: NodeView, governors: readonly GovernorConfig[], member?: MemberParts) {
-    const { config, rpc, log, proposalSources } = deps;
+    const { config, log, proposalSources } = deps;
     const { sourcify, freshBlocks = 0 } = config.proposals ?? {};
     this.#deps = deps;
     this.#node = node;
@@ -57,8 +57,7 @@ export class ProposalWatch implements NodeJob {
         ...deps,
         governor,
         freshBlocks,
-        events:
-          proposalSources?.events ?? createGovernorLog(rpc, governor.governor, BigInt(governor.fromBlock)),
+        events: proposalSources?.events ?? new NodeLog(deps, governor, this.#stop.signal),
         fromBlockSetting: proposalSources?.fromBlockSetting ?? '"fromBlock"',
         examine: (proposal, dao) => examineProposal(proposal, dao, tools),
         tell: this.#tell.bind(this),

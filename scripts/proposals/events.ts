@@ -26,7 +26,11 @@ export const SHORT_CHAIN = 100_000n;
 const MOST_LOCATED = 20;
 
 /** On a long chain they are searched newest first within a budget, and kept in the cache folder. */
-export async function openLog(chain: Chain, governor: Hex, options: Options): Promise<Required<GovernorLog>> {
+export async function openLog(
+  chain: Chain,
+  governor: Hex,
+  options: Options,
+): Promise<GovernorLog & { forget(): void }> {
   const { chainId, rpc, signal } = chain;
   const from = options["from-block"] ?? 0;
   const open = (known?: KnownLogs, forget = (): void => undefined) => ({

@@ -119,15 +119,15 @@ async function diagnoseGovernor(given: GovernorInput, oracle?: Hex): Promise<str
   await assertGovernor(config.governor, at);
 
   const requests = block.number - BigInt(config.fromBlock) <= MOST_READ ? 1 : await countRequests(given);
-  const cost = `Its events since block ${config.fromBlock} take about ${requests.toLocaleString("en-US")} requests at each start, and the node knows none of its proposals until then`;
+  const cost = `Its events since block ${config.fromBlock} take about ${requests.toLocaleString("en-US")} requests at each start. Until then, the node may miss an older proposal, and a member's score fixes no class`;
   if (requests > MOST_REQUESTS)
     throw new Error(
-      `${cost}: name an endpoint that gives more blocks of logs at a time, or a later "fromBlock", which all members must share`,
+      `${cost}. Name an endpoint that gives more blocks of logs at a time, or a later "fromBlock", which all members must share`,
     );
 
   const isRead = requests <= MOST_READ;
   const first = BigInt(config.fromBlock);
-  // An endpoint that has dropped old logs refuses the node's very first request.
+  // An endpoint that has dropped old logs would never let the node finish.
   if (!isRead)
     await readAllLogs(at.reader, { address: config.governor, topics: [] }, first, first, at.signal);
 

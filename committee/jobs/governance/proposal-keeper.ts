@@ -13,7 +13,7 @@ import { createProposalSigner } from "../../consensus/report/signer.ts";
 import { GovernanceError, readDao } from "../../proposals/chain/dao.ts";
 import type { DaoInput } from "../../proposals/chain/dao.ts";
 import { createProposalExchange } from "./exchange.ts";
-import { createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import { NodeLog } from "./node-log.ts";
 import { about, agreeOnProposal, observeProposal } from "./observe.ts";
 import { findLive, readTerms } from "../../proposals/chain/reader.ts";
 import type { ProposalTerms } from "../../proposals/chain/reader.ts";
@@ -28,7 +28,7 @@ import type { GovernanceDeps, ProposalNote, ProposalTurn } from "./types.ts";
 export interface ProposalsState {
   /** Of the newest round. */
   readonly proposals: readonly ProposalNote[];
-  /** Why the last turn ended early; null when it did not. */
+  /** Why the last turn ended early, or why the search of a governor's events is overdue; null otherwise. */
   readonly failure: string | null;
 }
 
@@ -42,11 +42,14 @@ const MAX_LAG_MS = 5_000;
 export class ProposalKeeper {
   readonly #deps: GovernanceDeps;
   readonly #turns: Turns;
+  readonly #searches: AbortController | undefined;
   #round = -1n;
   #proposals: readonly ProposalNote[] = [];
 
-  constructor(deps: GovernanceDeps) {
+  /** @param searches ends the searches of the governors' logs */
+  constructor(deps: GovernanceDeps, searches?: AbortController) {
     this.#deps = deps;
+    this.#searches = searches;
     this.#turns = new Turns(deps, {
       counter: "breakwater_proposal_failures_total",
       event: "proposals.failed",
@@ -56,7 +59,9 @@ export class ProposalKeeper {
   }
 
   get state(): ProposalsState {
-    return { proposals: this.#proposals, failure: this.#turns.failure };
+    const delays = this.#deps.governors.flatMap(({ log }) => log.findDelay?.() ?? []);
+
+    return { proposals: this.#proposals, failure: this.#turns.failure ?? delays[0] ?? null };
   }
 
   /** A new block: the first one of a round begins its turn, and calls off the one before. Returns at once. */
@@ -70,6 +75,7 @@ export class ProposalKeeper {
   }
 
   close(): Promise<void> {
+    this.#searches?.abort();
     return this.#turns.close();
   }
 
@@ -221,15 +227,17 @@ export async function persist<T>(
 
 /** Puts the scoring of proposals together; null where the configuration asks for none. */
 export function assembleProposals(deps: MemberDeps, channels: Channels): ProposalKeeper | null {
-  const { config, rpc, log, store, metrics, reportKey } = deps;
+  const { config, log, store, metrics, reportKey } = deps;
   const { proposals, member, timing } = config;
   if (proposals === undefined) return null;
-  return new ProposalKeeper({
+
+  const searches = new AbortController();
+  const parts: GovernanceDeps = {
     ...deps,
     proposals,
     governors: proposals.governors.map((governor) => ({
       config: governor,
-      log: createGovernorLog(rpc, governor.governor, BigInt(governor.fromBlock)),
+      log: new NodeLog(deps, governor, searches.signal),
     })),
     simulate: createSimulator(log, createBookReader(deps.contexts.pools)),
     published:
@@ -246,5 +254,7 @@ export function assembleProposals(deps: MemberDeps, channels: Channels): Proposa
         metrics.count("breakwater_refusals_total", { reason: `proposal-${reason}` });
       },
     }),
-  });
+  };
+
+  return new ProposalKeeper(parts, searches);
 }

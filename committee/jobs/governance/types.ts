@@ -6,7 +6,7 @@ import type { MarketPreview } from "../../consensus/quorum/select.ts";
 import type { RoundHeader } from "../../consensus/report/observation.ts";
 import type { ProposalSigner } from "../../consensus/report/signer.ts";
 import type { ProposalExchange } from "./exchange.ts";
-import type { createGovernorLog } from "../../proposals/chain/governor-log.ts";
+import type { GovernorLog } from "../../proposals/chain/governor-log.ts";
 import type { PublishedFunctions } from "../../proposals/chain/published.ts";
 import type { LiveProposal } from "../../proposals/chain/reader.ts";
 import type { Simulator } from "../../proposals/chain/simulate.ts";
@@ -17,7 +17,7 @@ export interface GovernanceDeps extends MemberDeps {
   /** With their events, which are kept between rounds. */
   readonly governors: readonly {
     readonly config: GovernorConfig;
-    readonly log: ReturnType<typeof createGovernorLog>;
+    readonly log: GovernorLog;
   }[];
   readonly simulate: Simulator;
   readonly published?: PublishedFunctions | undefined;

@@ -133,6 +133,16 @@ export class GovernorWatch {
     await this.#gaps.done;
   }
 
+  /** Whether the last look had only some of the events, of which the log finds the others by itself. */
+  get #awaitsSearch(): boolean {
+    return this.#deps.events.findDelay !== undefined && this.#dao?.history.searchedFrom !== undefined;
+  }
+
+  /** Whether the last look had all that there is to know about its block. */
+  get #isUpToDate(): boolean {
+    return this.#failure === null && !this.#gaps.hasFound && !this.#awaitsSearch;
+  }
+
   /** Resolves with false once the signal fires. */
   async #pause(signal: AbortSignal): Promise<boolean> {
     const { clock, pollMs, pace, heads } = this.#deps;
@@ -152,7 +162,7 @@ export class GovernorWatch {
 
     const block = heads.last() ?? (await rpc.head(signal));
     const last = this.#reviewed;
-    const isCalm = !pace.isHurried && this.#failure === null && !this.#gaps.hasFound;
+    const isCalm = !pace.isHurried && this.#isUpToDate;
     const maySkip = isCalm && last !== null && clock.now() - last.at < REVIEW_EVERY_MS;
     if (maySkip && !(await last.hasChanged(block))) return [];
 
@@ -166,8 +176,8 @@ export class GovernorWatch {
 
   /** Resolves with what could not be read, a sentence each. */
   async #look(block: Block, signal: AbortSignal): Promise<readonly string[]> {
-    const { governor, fromBlockSetting, onLook } = this.#deps;
-    const isCurrent = !this.#gaps.takeFinding() && this.#failure === null;
+    const { governor, events, fromBlockSetting, onLook } = this.#deps;
+    const isCurrent = !this.#gaps.takeFinding() && this.#isUpToDate;
     const known = isCurrent && block.hash === this.#dao?.block.hash ? this.#dao : null;
 
     const dao = known ?? (await this.#readDao(block, signal));
@@ -185,16 +195,17 @@ export class GovernorWatch {
     await this.#reviews.update({ watched, ended }, dao, (proposal, vote) => {
       this.#tellNews(proposal, vote, block);
     });
-    this.#hasAllUnderWay = chosen.every((proposal) => this.#reviews.has(proposal));
+    this.#hasAllUnderWay = missing === undefined && chosen.every((proposal) => this.#reviews.has(proposal));
 
     const unread = watched.flatMap((proposal) => {
       const failure = this.#reviews.findFailure(proposal);
       return failure === null ? [] : `Proposal ${proposal.id} was not read: ${failure}`;
     });
-    const problems = missing === undefined ? unread : [missing, ...unread];
+    const lack = this.#awaitsSearch ? events.findDelay?.() : missing;
+    const problems = lack == null ? unread : [lack, ...unread];
 
     // An endpoint's logs may trail its head for a moment, and that is no reason for a new search.
-    this.#isSomethingMissing = problems.length > 0 && this.#failure !== null;
+    this.#isSomethingMissing = problems.length > 0 && this.#failure !== null && !this.#awaitsSearch;
     return problems;
   }
 

@@ -25,7 +25,7 @@ export interface GovernorHistory {
   readonly hasEdits: boolean;
   /** The first words of the events that were not understood. */
   readonly unknown: readonly bigint[];
-  /** Of a search that is not finished: only some of the events before this block are known. A member never has it. */
+  /** Of a search that is not finished: only some of the events before this block are known. */
   readonly searchedFrom?: bigint;
 }
 
@@ -69,17 +69,28 @@ export interface GovernorLog {
   searchAgain(since: bigint, onFound: () => void, signal: AbortSignal): Promise<void>;
   /** Deletes the cache from which the log began, if there is one. */
   forget?(): void;
+  /** Of a log that finishes its search by itself: why that is overdue, or null. */
+  findDelay?(): string | null;
+}
+
+interface ResumableLog extends GovernorLog {
+  /** Reads the blocks before `searchedFrom`, the newest first. */
+  searchOn(onAnswer: () => void, signal: AbortSignal): Promise<void>;
 }
 
 const placeOf = ({ at }: GovernorEvent): string => `${at.blockNumber} ${at.index}`;
 
-/** Reads what a governor's events say up to a block, and keeps the settled ones for the next one. */
+/**
+ * Reads what a governor's events say up to a block, and keeps the settled ones for the next one.
+ * @param firstBlocks A log that begins anew reads only so many blocks, and leaves the older ones to `searchOn`.
+ */
 export function createGovernorLog(
   rpc: Pick<Rpc, "send" | "block">,
   governor: Hex,
   fromBlock: bigint,
   known?: KnownLogs,
-): GovernorLog {
+  firstBlocks?: bigint,
+): ResumableLog {
   // All topics: an event that is not understood may announce a proposal.
   const query = { address: governor, topics: [] };
   /** What lies before it is not read again for as long as the anchor stands: a block that is not below any of those. */
@@ -91,26 +102,48 @@ export function createGovernorLog(
     anchor !== null &&
     anchor.number <= block.number &&
     (await rpc.block(anchor.number, signal))?.hash === anchor.hash;
+
+  /** Adds the events of some settled blocks that are not known yet, and yields after each request whether there were any. */
+  async function* searchBack(first: bigint, last: bigint, signal: AbortSignal): AsyncGenerator<boolean> {
+    const events = kept;
+
+    for await (const { logs, from } of readStretchesBack(rpc, query, first, last, signal)) {
+      const read = await readEvents(logs, signal);
+      // After a deep reorganisation the log has begun anew, and `events` is no longer in use.
+      if (events !== kept) return;
+
+      const places = new Set(read.length === 0 ? [] : events.map(placeOf));
+      const found = read.filter((event) => !places.has(placeOf(event)));
+      for (const event of found) events.push(event);
+      if (found.length > 0) events.sort((a, b) => (isBefore(a.at, b.at) ? -1 : 1));
+
+      if (from < searchedFrom) searchedFrom = from;
+      yield found.length > 0;
+    }
+  }
+
+  function beginAnew({ number }: Block): void {
+    const isLong = firstBlocks !== undefined && number - firstBlocks > fromBlock;
+
+    searchedFrom = isLong ? number - firstBlocks : fromBlock;
+    cursor = new LogCursor(searchedFrom);
+    kept = [];
+  }
+
   return {
     async searchAgain(since, onFound, signal) {
-      const events = kept;
-      const places = new Set(events.map(placeOf));
       const first = since > fromBlock ? since : fromBlock;
 
-      for await (const { logs, from } of readStretchesBack(rpc, query, first, cursor.next - 1n, signal)) {
-        const found = (await readEvents(logs, signal)).filter((event) => !places.has(placeOf(event)));
-        if (events === kept && from < searchedFrom) searchedFrom = from;
-        // After a deep reorganisation the log has begun anew, and `events` is no longer in use.
-        if (found.length === 0 || events !== kept) continue;
-
-        for (const event of found) events.push(event);
-        events.sort((a, b) => (isBefore(a.at, b.at) ? -1 : 1));
-        onFound();
+      for await (const hasFound of searchBack(first, cursor.next - 1n, signal)) if (hasFound) onFound();
+    },
+    async searchOn(onAnswer, signal) {
+      while (searchedFrom > fromBlock) {
+        const search = searchBack(fromBlock, searchedFrom - 1n, signal);
+        while ((await search.next()).done !== true) onAnswer();
       }
     },
     async read(block, signal) {
-      if (!(await holdsAt(block, signal)))
-        [cursor, kept, searchedFrom] = [new LogCursor(fromBlock), [], fromBlock];
+      if (!(await holdsAt(block, signal))) beginAnew(block);
       const settledBlock = await pastBlock(rpc, settledBefore(block.number), signal);
       const newest: GovernorEvent[] = [];
       for await (const { settled, unsettled, next } of cursor.read(rpc, query, block.number, signal)) {

@@ -4,11 +4,13 @@ import { expect } from "chai";
 import { AbiCoder, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
+import { ChainError } from "../../../committee/chain/errors.ts";
 import type { RunningNode } from "../../../committee/node/running-node.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
-import { aGate, readRefusal } from "../../fixtures/aGate.ts";
+import { GATE_MEMBERS, aGate, readRefusal } from "../../fixtures/aGate.ts";
 import type { Gate } from "../../fixtures/aGate.ts";
 import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
+import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { STATE } from "../../fixtures/deployGovernance.ts";
 import { memberKey } from "../../fixtures/deployOracle.ts";
 import { aFundedDao, readPage, THIEF } from "../jobs/governance/aWatchedDao.ts";
@@ -118,6 +120,36 @@ describe("A member whose committee scores only proposals", function () {
     await dao.execute(grant);
     expect(await dao.token.balanceOf(THIEF)).to.equal(parseEther("100"));
     await untilFailing();
+  });
+
+  it("scores a proposal without the governor's old events, and fixes its class only with them", async () => {
+    const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
+    const oracle = await connection.ethers.getContractAt("ProposalOracle", gate.addressOf("ProposalOracle"));
+    let oldestLogs = await connection.ethers.provider.getBlockNumber();
+    const tamper: Tamper = (method, [filter]) => {
+      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < oldestLogs)
+        throw new ChainError("RPC_REFUSED", "Pruned history unavailable.");
+    };
+
+    await Promise.all(gate.nodes.splice(0).map((one) => one.close()));
+    await connection.networkHelpers.mine(600);
+    for (const member of GATE_MEMBERS) gate.nodes.push(await gate.startMember(member, {}, { tamper }));
+    node = gate.nodes[0]!;
+
+    const grant = await dao.propose(dao.pay(50), "# Another grant\nTransfer 50 VOTE to the grantee.");
+    const market = await canceller.proposalMarketId(grant.id);
+    await dao.untilVote(grant);
+    await gate.beginRound();
+    await eventually("a degraded score is accepted", async () => (await oracle.score(market))[0].degraded);
+    await untilFailing("round", "votes", "watch");
+
+    expect(JSON.stringify(node.checks())).to.contain("name an endpoint that keeps old logs");
+    await expect(canceller.fixRisk(grant.id)).to.revert(connection.ethers);
+
+    oldestLogs = 0;
+    await untilFailing();
+    await gate.beginRound();
+    await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
   });
 
   it("is told by doctor that a voting contract with a token is no governor", async () => {

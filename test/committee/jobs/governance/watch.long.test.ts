@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
@@ -263,6 +264,25 @@ describe("A node without a seat that watches a governor", () => {
     isBroken = false;
     await listener.hear("proposal.appeared", drain.id);
     await listener.hear("check.recovered");
+  });
+
+  it("tells of a drain on an old chain with logs of ten blocks, and shows that its search goes on", async () => {
+    await connection.networkHelpers.mine(20_000_000, { interval: 12 });
+    const drain = await dao.proposeDrain();
+    await connection.networkHelpers.mine(1_000);
+
+    const tamper: Tamper = (method, [filter]) => {
+      if (method !== "eth_getLogs") return null;
+
+      const { fromBlock, toBlock } = filter as Readonly<Record<string, string>>;
+      if (Number(toBlock) - Number(fromBlock) >= 10)
+        throw new ChainError("RPC_REFUSED", "The block range may be 10 at most.");
+      return Number(toBlock) < 19_990_000 ? sleep(200, []) : null;
+    };
+    await start({ tamper });
+
+    expect((await listener.hear("proposal.appeared", drain.id)).class).to.equal("Strict");
+    expect(await readPage(node!)).to.have.property("missingVotes");
   });
 
   it("finds a drain whose event the endpoint left out for a long time", async () => {
