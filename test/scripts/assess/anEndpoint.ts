@@ -1,5 +1,6 @@
 import type { EthereumProvider } from "hardhat/types/providers";
 import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
+import { limitLogs } from "../../fixtures/fork/aNarrowEndpoint.ts";
 
 export interface Request {
   readonly method: string;
@@ -10,6 +11,8 @@ export interface Request {
 export async function anEndpoint(provider: EthereumProvider) {
   const endpoint = {
     provider,
+    /** Without it, the endpoint gives logs as a free one does. */
+    logBlocks: undefined as number | undefined,
     asked: [] as Request[],
     refuse: (() => undefined) as (request: Request) => string | undefined | false,
   };
@@ -17,6 +20,7 @@ export async function anEndpoint(provider: EthereumProvider) {
     endpoint.asked.push(call);
     const reason = endpoint.refuse(call);
     if (typeof reason === "string") throw Object.assign(new Error(reason), { code: -32000 });
+    if (call.method === "eth_getLogs") await limitLogs(endpoint.provider, call.params, endpoint.logBlocks);
     return endpoint.provider.request(call);
   };
   const { port, close } = await serveRpc({ request, on: () => undefined }, 0);

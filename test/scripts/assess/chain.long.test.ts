@@ -9,6 +9,7 @@ import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { deployCompoundV2 } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { deployMetaMorpho } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { anEndpoint } from "./anEndpoint.ts";
 import type { Endpoint, Request } from "./anEndpoint.ts";
 import { aFolder, assessOne, listenToErrors, optionsOf, refusalOf } from "./assessing.ts";
@@ -16,8 +17,8 @@ import { aFolder, assessOne, listenToErrors, optionsOf, refusalOf } from "./asse
 const USDC = 10n ** 6n;
 
 /** A market on a chain without Multicall3, whose feeds have one round each. Its addresses are the same each time. */
-async function aMarket(debts: readonly bigint[]) {
-  const connection = await network.create();
+async function aMarket(debts: readonly bigint[], isHigh = true) {
+  const connection = await (isHigh ? aHighChain() : network.create());
   const market = await deployComet(connection);
   await market.lend(200_000n * USDC);
   const [, , ...borrowers] = await connection.ethers.getSigners();
@@ -63,6 +64,7 @@ describe("npx breakwater assess on a chain", () => {
   beforeEach(() => {
     caches += 1;
     endpoint.refuse = () => undefined;
+    endpoint.logBlocks = undefined;
   });
   after(() => endpoint.close());
 
@@ -72,8 +74,17 @@ describe("npx breakwater assess on a chain", () => {
     return address;
   };
 
+  /** For a test that sets the endpoint's limits itself, and names blocks by their numbers. */
+  async function serveShortChain(debts: readonly bigint[]) {
+    const market = await aMarket(debts, false);
+    endpoint.provider = market.connection.provider;
+    endpoint.logBlocks = Infinity;
+
+    return market;
+  }
+
   it("reads a pool of Compound v2 with its native market, and flags an empty collateral market", async () => {
-    const connection = await network.create();
+    const connection = await aHighChain();
     const { address, admin, markets } = await deployCompoundV2(connection);
     const [weth, , usdc, native] = markets;
     const borrower = await connection.ethers.provider.getSigner(2);
@@ -129,7 +140,7 @@ describe("npx breakwater assess on a chain", () => {
   });
 
   it("judges a MetaMorpho vault by its share, and saves a book that gives the same figures", async () => {
-    const connection = await network.create();
+    const connection = await aHighChain();
     const { address, borrow, deposit, steth, link, morpho, usdc } = await deployMetaMorpho(connection);
     const [, , , lender, borrower] = await connection.ethers.getSigners();
     await deposit(1_200_000n * USDC);
@@ -164,7 +175,7 @@ describe("npx breakwater assess on a chain", () => {
   });
 
   it("values a vault that lends no dollars by a feed, and forecasts from that feed's rounds", async () => {
-    const connection = await network.create();
+    const connection = await aHighChain();
     const { address, borrow, deposit, steth, deployer } = await deployMetaMorpho(connection);
     await deposit(100_000n * USDC);
     await borrow(deployer, { market: steth, held: 100n, owed: 1_000n });
@@ -199,7 +210,7 @@ describe("npx breakwater assess on a chain", () => {
   });
 
   it("says how many requests a search takes, and goes on where a broken one ended", async () => {
-    const pool = await serve([15_000n, 3_000n, 4_000n]);
+    const { address: pool } = await serveShortChain([15_000n, 3_000n, 4_000n]);
     let isDown = false;
     const tooLong = (request: Request) =>
       Number(filterOf(request).toBlock) - Number(filterOf(request).fromBlock) >= 100;
@@ -225,13 +236,12 @@ describe("npx breakwater assess on a chain", () => {
   });
 
   it("searches no further back than the oldest borrower, and says so where the endpoint's logs end before that", async () => {
-    const { connection, address: pool, borrow } = await aMarket([]);
+    const { connection, address: pool, borrow } = await serveShortChain([]);
     for (const [i, owed] of [15_000n, 5_000n].entries()) {
       await connection.networkHelpers.mine(3_000, { interval: 0 });
       await borrow(await connection.ethers.provider.getSigner(2 + i), { weth: 100n, owed });
     }
     await connection.networkHelpers.mine(200, { interval: 0 });
-    endpoint.provider = connection.provider;
     const fromOf = (request: Request) => Number(filterOf(request).fromBlock);
     endpoint.refuse = (request) =>
       isSearch(request) && fromOf(request) < 4_321 && "pruned history unavailable";
@@ -270,7 +280,7 @@ describe("npx breakwater assess on a chain", () => {
   });
 
   it("flags the debt that an endpoint hides by answering with no logs, and searches again with the next one", async () => {
-    const pool = await serve([15_000n, 5_000n]);
+    const { address: pool } = await serveShortChain([15_000n, 5_000n]);
     const whole = endpoint.provider;
     const request = (call: Request) =>
       isSearch(call)
@@ -298,7 +308,7 @@ describe("npx breakwater assess on a chain", () => {
   });
 
   it("does not judge the debt that a late first block hides, and searches again from an earlier one", async () => {
-    const pool = await serve([15_000n, 5_000n]);
+    const { address: pool } = await serveShortChain([15_000n, 5_000n]);
     const { judgedShare, verdict, flags } = await assessOne(
       ...withData(pool),
       "--depth",

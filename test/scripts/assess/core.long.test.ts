@@ -1,10 +1,10 @@
 import { expect } from "chai";
-import { network } from "hardhat";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Assessment } from "../../../scripts/assess/types.ts";
 import { deployCore } from "../../fixtures/deployCore.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { anEndpoint } from "./anEndpoint.ts";
 import type { Endpoint } from "./anEndpoint.ts";
 import { aFolder, assessOne, listenToErrors, refusalOf } from "./assessing.ts";
@@ -27,7 +27,7 @@ describe("npx breakwater assess on an Aave with the reserves of Ethereum Core", 
   ];
   before(async () => {
     // Saved prices are read back only up to the present, and a chain that mines fast runs ahead of it.
-    const connection = await network.create({ override: { initialDate: "2024-06-03T00:00:00Z" } });
+    const connection = await aHighChain({ now: Date.parse("2024-06-03") });
     core = await deployCore(connection, { loans: 20 });
     endpoint = await anEndpoint(connection.provider);
     const files = [

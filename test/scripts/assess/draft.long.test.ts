@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { CURVE_ADDRESSES, FACTORIES } from "../../../scripts/assess/draft/reference-prices.ts";
 import { draft } from "../../../scripts/assess/draft/main.ts";
@@ -13,6 +12,7 @@ import { Plan } from "../../../scripts/deploy/engine/plan.ts";
 import { aUniswapFactory } from "../../committee/jobs/tripwires/aUniswapPool.ts";
 import { deployCore } from "../../fixtures/deployCore.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { anEndpoint } from "./anEndpoint.ts";
 import type { Endpoint } from "./anEndpoint.ts";
 import { aFolder, listenToErrors, optionsOf } from "./assessing.ts";
@@ -61,7 +61,7 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
   const refusalOf = (name: string, ...args: string[]) => drafted(name, ...args).then(() => "drafted", String);
 
   before(async () => {
-    connection = await network.create();
+    connection = await aHighChain();
     core = await deployCore(connection, { loans: 4, idleUsd: 1_000 });
     endpoint = await anEndpoint(connection.provider);
     members = ["1", "2", "3", "4"].map((digit) => {

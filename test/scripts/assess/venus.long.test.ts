@@ -1,5 +1,4 @@
 import { expect } from "chai";
-import { network } from "hardhat";
 import { MULTICALL } from "../../../committee/chain/multicall.ts";
 import { asHtml } from "../../../scripts/assess/html.ts";
 import { asText } from "../../../scripts/assess/text.ts";
@@ -9,6 +8,7 @@ import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../fixtures/adapters/dep
 import type { VenusKind } from "../../fixtures/adapters/deployVenus.ts";
 import { aVenusWithALoan, SET_FACTOR } from "../../fixtures/adapters/venusWorld.ts";
 import { withHistory } from "../../fixtures/fiveOfSeven.ts";
+import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { anEndpoint } from "./anEndpoint.ts";
 import type { Endpoint } from "./anEndpoint.ts";
 import { aFolder, assessOne, listenToErrors } from "./assessing.ts";
@@ -23,9 +23,7 @@ describe("npx breakwater assess on Venus", () => {
   /** A loan with a health of 1.6, whose collateral has a factor of 0. */
   async function setUp(kind: VenusKind) {
     // Saved prices are read back only up to the present.
-    const connection = await network.create({
-      override: { ...VENUS_NETWORK.override, initialDate: "2024-06-03T00:00:00Z" },
-    });
+    const connection = await aHighChain({ override: VENUS_NETWORK.override, now: Date.parse("2024-06-03") });
     const { ethers, networkHelpers } = connection;
     await networkHelpers.setCode(
       MULTICALL,

@@ -2,13 +2,15 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { ZeroHash, parseEther } from "ethers";
+import { ZeroHash, computeAddress, parseEther } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { DeploymentRecord } from "../../../scripts/deploy/engine/record.ts";
 import { deployExistingDao } from "../../fixtures/anExistingDao.ts";
 import type { DaoKind } from "../../fixtures/anExistingDao.ts";
-import { FILE, aFolder, aTrial } from "../../fixtures/aTrial.ts";
+import { FILE, KEYS, aFolder, aTrial } from "../../fixtures/aTrial.ts";
 import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
+import { aSource } from "../../fixtures/fork/aSource.ts";
+import type { Source } from "../../fixtures/fork/aSource.ts";
 
 const STRANGER = `0x${"5e".repeat(20)}`;
 const GREEN = "Everything is live as it was reviewed.";
@@ -116,6 +118,38 @@ describe("An old deployment behind a free endpoint", function () {
 
     expect((await deploy()).said).to.contain("A replacement takes all events since the deployment.");
     expect(await connection.networkHelpers.time.latestBlock()).to.equal(height);
+  });
+});
+
+describe("A deployment on a real geth behind a limited endpoint", function () {
+  this.timeout(1_800_000);
+  let source: Source;
+  let trial: Awaited<ReturnType<typeof aTrial>>;
+
+  before(async () => {
+    source = await aSource();
+    const funder = await source.connection.ethers.provider.getSigner();
+    for (const key of Object.values(KEYS))
+      await funder.sendTransaction({ to: computeAddress(key), value: parseEther("100") });
+
+    trial = await aTrial(source.url);
+    for (const key of ["deployer", "dao", "deployer"] as const) await trial.deploy(key);
+    await source.addBlocks(2_500);
+  });
+
+  after(async () => {
+    await source.close();
+    rmSync(trial.folder, { recursive: true });
+  });
+
+  it("is not called sound from a part of its events, and is once the next run has found the others", async () => {
+    const check = (...words: string[]): Promise<string> =>
+      trial.command("check", "--parameters", FILE, "--rpc", source.proxy.url, ...words).catch(String);
+
+    expect(await check("--requests", "1"))
+      .to.contain("OPEN  roles of Committee")
+      .and.not.contain(GREEN);
+    expect(await check()).to.contain(GREEN);
   });
 });
 
