@@ -20,6 +20,8 @@ export interface Review extends VoteState, Pick<ProposalScore, "contributions"> 
   readonly review: NonNullable<VoteState["review"]>;
   /** Of a draft for a governor: what may still change its class, a sentence each. */
   readonly notKnownYet?: readonly string[];
+  /** It rests on a part of the governor's events. */
+  readonly isProvisional?: true;
 }
 
 /** Where the calls, the votes or the voting power cannot be read, a committee's score fixes no class either. */
@@ -59,7 +61,7 @@ export function notePartialSearch(
 
   const lacking = `${lacksVoters ? "who has voted on this proposal, and " : ""}what the DAO did before`;
   const sentence = `The governor's events were searched only from block ${searchedFrom} on. The rules do not know ${lacking}, so a committee may give another class.`;
-  return { ...review, unchecked: [...(review.unchecked ?? []), sentence] };
+  return { ...review, isProvisional: true, unchecked: [sentence, ...(review.unchecked ?? [])] };
 }
 
 const NO_SIMULATOR: Simulator = Object.assign(() => Promise.resolve(null), { hasFailed: () => false });

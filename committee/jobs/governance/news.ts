@@ -7,8 +7,10 @@ import type { RiskClass } from "../../page/types.ts";
 
 /** What the alerts have said of one proposal. It is stored, so its fields keep their meaning. */
 export interface Told {
-  /** The worst class that was named. */
+  /** The worst class that was named, other than by a provisional review. */
   readonly class: RiskClass;
+  /** The worst that provisional reviews have named since the last final one. */
+  readonly provisionalClass?: RiskClass;
   /** The gate's quorum that was announced last; null while the proposal has only needed the normal one. */
   readonly quorum: bigint | null;
   readonly execution: boolean;
@@ -34,6 +36,9 @@ export interface News {
 const RANKS: Readonly<Record<RiskClass, number>> = { Low: 0, Elevated: 1, Strict: 2 };
 
 const findWorst = (a: RiskClass, b: RiskClass): RiskClass => (RANKS[b] > RANKS[a] ? b : a);
+
+const findNamedClass = (told: Told | undefined): RiskClass =>
+  findWorst(told?.class ?? "Low", told?.provisionalClass ?? "Low");
 
 /** The worse of what the rules say now, and of what a committee's score has fixed. */
 export const findClass = ({ review, risk }: Review): RiskClass =>
@@ -82,14 +87,15 @@ export function findNews(
   // An endpoint that is behind has undone nothing. After a real reorganisation, the chain soon passes that block.
   if (told?.end != null && block.number <= told.end.block && !hasEnded(vote)) return { news: null, told };
 
-  const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
+  const finalClass = told?.class ?? "Low";
+  const riskClass = findWorst(findClass(vote), vote.isProvisional ? findNamedClass(told) : finalClass);
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
   const endsGate = told?.endsGate ?? vote.endsGate;
   const isRisky =
     riskClass !== "Low" || isShort || endsGate !== undefined || (vote.warnings ?? []).length > 0;
 
   const after: Told = {
-    class: riskClass,
+    ...(vote.isProvisional ? { class: finalClass, provisionalClass: riskClass } : { class: riskClass }),
     quorum: findAnnouncedQuorum(vote, told?.quorum ?? null),
     execution: told?.execution === true || (isRisky && isSoonExecutable(vote, Number(block.timestamp))),
     ...(endsGate !== undefined && { endsGate }),
@@ -158,7 +164,7 @@ function findEvent(before: Told | undefined, after: Told, isRisky: boolean): New
   }
   if (before === undefined) return "proposal.appeared";
   if (before.end !== null && isFollowed) return "proposal.resumed";
-  if (after.class !== before.class) return "proposal.rose";
+  if (!isAtLeast(findNamedClass(before), findNamedClass(after))) return "proposal.rose";
   if (after.callsReplaced !== before.callsReplaced) return "proposal.outdated";
   if (after.execution !== before.execution) return "proposal.executable";
 
@@ -179,7 +185,7 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.appeared":
       return `A new ${subject} is under way.`;
     case "proposal.rose":
-      return `The class of a ${subject} has risen. It was ${before?.class ?? "Low"}, and is now:`;
+      return `The class of a ${subject} has risen. It was ${findNamedClass(before)}, and is now:`;
     case "proposal.quorum":
       if (before?.quorum == null) return `The quorum of a ${subject} is raised.`;
       return `The quorum of a ${subject} has changed${hasRaisedQuorum(vote) ? "" : " back to the normal one"}.`;

@@ -1,4 +1,5 @@
 import type { Block } from "../../chain/chain-reader.ts";
+import { isRefused } from "../../chain/logs.ts";
 import type { GovernorConfig } from "../../config.ts";
 import { sleepUnlessAborted } from "../../lib/clock.ts";
 import { messageOf } from "../../lib/errors.ts";
@@ -9,8 +10,6 @@ import type { GovernorHistory, GovernorLog } from "../../proposals/chain/governo
 const FIRST_BLOCKS = 500n;
 /** A reading waits for so many requests of a search, which is a minute at a free key's pace. Most histories take fewer. */
 const AWAITED_REQUESTS = 250;
-/** A search that lasts longer is a problem. */
-const PATIENCE_MS = 600_000;
 /** In units of `pollMs`. */
 const FIRST_RETRY_POLLS = 10;
 const LONGEST_RETRY_MS = 600_000;
@@ -19,7 +18,9 @@ type Deps = Pick<ChainDeps, "clock" | "pollMs"> & { readonly rpc: Parameters<typ
 
 interface Search {
   readonly begunAt: number;
-  failure: string | null;
+  requests: number;
+  /** The last request's, if it has failed. */
+  failure: { readonly error: unknown; readonly count: number } | null;
 }
 
 /** A governor's log as a node keeps it. The old events are searched newest first, beside the node's other work. */
@@ -41,61 +42,88 @@ export class NodeLog implements GovernorLog {
     this.#log = createGovernorLog(deps.rpc, governor, BigInt(fromBlock), undefined, FIRST_BLOCKS);
   }
 
-  async read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
-    const history = await this.#log.read(block, signal);
-    if (history.searchedFrom === undefined || this.#search !== null) return history;
+  /** Of a long history, it gives the newest part. */
+  read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
+    return this.#read(
+      block,
+      signal,
+      ({ requests, failure }) => requests < AWAITED_REQUESTS && failure === null,
+    );
+  }
 
-    await new Promise<void>((endWait) => void this.#searchToEnd(endWait));
-    return this.#log.read(block, signal);
+  /** The search goes on if the signal fires, so a later call waits only for the rest. */
+  async readWhole(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
+    for (;;) {
+      const history = await this.#read(block, signal, () => true);
+      if (history.searchedFrom === undefined) return history;
+    }
   }
 
   searchAgain(since: bigint, onFound: () => void, signal: AbortSignal): Promise<void> {
     return this.#log.searchAgain(since, onFound, signal);
   }
 
-  findDelay(): string | null {
+  findDelay(patienceMs: number): string | null {
     if (this.#search === null) return null;
 
     const { begunAt, failure } = this.#search;
     const subject = `The old events of ${this.#name}`;
-    const harm = "Until then, a proposal may be missed, and a member's score fixes no class.";
+    const harm = "Without them, the node may miss a proposal, and signs no score for one.";
     const laterBlock = 'or a later "fromBlock"';
 
-    if (failure !== null)
-      return `${subject} cannot be read: name an endpoint that keeps old logs, ${laterBlock}. ${harm} ${failure}`;
-    if (this.#deps.clock.now() - begunAt > PATIENCE_MS)
-      return `${subject} are still being searched: wait, or name an endpoint that gives more blocks of logs at a time, ${laterBlock}. ${harm}`;
-    return null;
+    if (failure !== null && isRefused(failure.error))
+      return `${subject} cannot be read: name an endpoint that keeps old logs, ${laterBlock}. ${harm} ${messageOf(failure.error)}`;
+    if (this.#deps.clock.now() - begunAt < patienceMs) return null;
+
+    return `${subject} are still being searched: wait, or name an endpoint that gives more blocks of logs at a time, ${laterBlock}. ${harm}`;
+  }
+
+  async #read(
+    block: Block,
+    signal: AbortSignal,
+    waitsFor: (search: Search) => boolean,
+  ): Promise<GovernorHistory> {
+    const { clock, pollMs } = this.#deps;
+    const history = await this.#log.read(block, signal);
+    if (history.searchedFrom === undefined) return history;
+
+    this.#stop.throwIfAborted();
+    const search = this.#search ?? this.#beginSearch();
+    if (!waitsFor(search)) return history;
+
+    while (this.#search === search && waitsFor(search)) await clock.sleep(pollMs, signal);
+    return this.#log.read(block, signal);
+  }
+
+  #beginSearch(): Search {
+    const search = { begunAt: this.#deps.clock.now(), requests: 0, failure: null };
+
+    this.#search = search;
+    void this.#searchToEnd(search).finally(() => {
+      this.#search = null;
+    });
+    return search;
   }
 
   /** Never rejects. */
-  async #searchToEnd(endWait: () => void): Promise<void> {
+  async #searchToEnd(search: Search): Promise<void> {
     const { clock, pollMs } = this.#deps;
-    const search: Search = { begunAt: clock.now(), failure: null };
-    let requests = 0;
-    let failures = 0;
-
     const onAnswer = (): void => {
       search.failure = null;
-      failures = 0;
-      if (++requests === AWAITED_REQUESTS) endWait();
+      search.requests += 1;
     };
 
-    this.#search = search;
     for (;;) {
       try {
         await this.#log.searchOn(onAnswer, this.#stop);
-        break;
+        return;
       } catch (error) {
-        search.failure = messageOf(error);
-        endWait();
+        const count = search.failure?.count ?? 0;
+        const pauseMs = Math.min(2 ** count * FIRST_RETRY_POLLS * pollMs, LONGEST_RETRY_MS);
+
+        search.failure = { error, count: count + 1 };
+        if (!(await sleepUnlessAborted(clock, pauseMs, this.#stop))) return;
       }
-
-      const pauseMs = Math.min(2 ** failures++ * FIRST_RETRY_POLLS * pollMs, LONGEST_RETRY_MS);
-      if (!(await sleepUnlessAborted(clock, pauseMs, this.#stop))) break;
     }
-
-    this.#search = null;
-    endWait();
   }
 }

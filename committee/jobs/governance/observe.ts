@@ -16,14 +16,12 @@ import {
 import { takeProposalSnapshot } from "../../proposals/chain/snapshot.ts";
 import type { ProposalNote, ProposalTurn } from "./types.ts";
 
-const LACKS_PAST = "the search of the governor's old events is not finished, so this score fixes no class";
-
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */
 export async function observeProposal(turn: ProposalTurn): Promise<SignedObservation | null> {
   const { note, live, header, roster, deps, signal } = turn;
   const { proposalSigner: signer, modelHash, config, log } = deps;
   const { marketId, round } = note;
-  const { snapshot, json, root, ...reading } = await takeProposalSnapshot(
+  const { snapshot, json, root, degraded } = await takeProposalSnapshot(
     live.proposal,
     live.dao,
     deps.simulate,
@@ -31,17 +29,10 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   );
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();
-  // The DAO's past says which contracts are its own, so a part of it could hide a harm.
-  const lacksPast = live.dao.history.searchedFrom !== undefined;
-  const degraded = reading.degraded || lacksPast;
   const score = scoreProposal(snapshot);
   const { scoreBps } = score;
   note.scoreBps = scoreBps;
-  note.sentences = [
-    ...speakingIn(score).map(describeContribution),
-    ...describeSimulation(snapshot),
-    ...(lacksPast ? [LACKS_PAST] : []),
-  ];
+  note.sentences = [...speakingIn(score).map(describeContribution), ...describeSimulation(snapshot)];
   deps.metrics.set("breakwater_proposal_score_bps", scoreBps, { market: marketId });
   note.reason = membershipProblem(roster, config.member, signer.address, modelHash);
   if (note.reason !== null) return null;

@@ -28,7 +28,7 @@ import type { GovernanceDeps, ProposalNote, ProposalTurn } from "./types.ts";
 export interface ProposalsState {
   /** Of the newest round. */
   readonly proposals: readonly ProposalNote[];
-  /** Why the last turn ended early, or why the search of a governor's events is overdue; null otherwise. */
+  /** Why the last turn ended early, or why a governor's events are not all known; null otherwise. */
   readonly failure: string | null;
 }
 
@@ -59,9 +59,9 @@ export class ProposalKeeper {
   }
 
   get state(): ProposalsState {
-    const delays = this.#deps.governors.flatMap(({ log }) => log.findDelay?.() ?? []);
+    const delays = this.#deps.governors.flatMap(({ log }) => log.findDelay?.(0) ?? []);
 
-    return { proposals: this.#proposals, failure: this.#turns.failure ?? delays[0] ?? null };
+    return { proposals: this.#proposals, failure: delays[0] ?? this.#turns.failure };
   }
 
   /** A new block: the first one of a round begins its turn, and calls off the one before. Returns at once. */
@@ -122,7 +122,8 @@ export class ProposalKeeper {
     const { signal } = at;
     const isRegistered = registered.has(governor);
     const read = async () => {
-      const history = await log.read(block, signal);
+      // The DAO's past says which contracts are its own, so a score from a part of it could fix a wrong class for good.
+      const history = await (log.readWhole?.(block, signal) ?? log.read(block, signal));
       return findLive(await readDao({ ...moment, chainId, config, history }), proposals.oracle);
     };
     const found = isRegistered ? await persist(read, this.#deps, signal) : [];

@@ -93,10 +93,14 @@ export class Reviews {
     dao: Dao,
     onReview: (proposal: CreatedProposal, vote: Review) => void,
   ): Promise<void> {
-    const current = watched.map((proposal) => ({ proposal, entry: this.#findEntry(proposal), onReview }));
+    const current = watched.map((proposal) => ({
+      proposal,
+      entry: this.#findEntry(proposal, dao),
+      onReview,
+    }));
     const past = ended.map((proposal) => ({
       proposal,
-      entry: this.#findEntry(proposal),
+      entry: this.#findEntry(proposal, dao),
       onReview: () => undefined,
     }));
     this.#entries = new Map([...current, ...past].map(({ proposal, entry }) => [identify(proposal), entry]));
@@ -122,7 +126,7 @@ export class Reviews {
     this.#hasWorkLeft = due.length > MOST_EXAMINATIONS || current.some(({ entry }) => isOutdated(entry));
   }
 
-  #findEntry(proposal: CreatedProposal): Entry {
+  #findEntry(proposal: CreatedProposal, { history }: Dao): Entry {
     const unread = {
       readReview: null,
       vote: null,
@@ -131,7 +135,10 @@ export class Reviews {
       basis: null,
       failure: null,
     };
-    return this.#entries.get(identify(proposal)) ?? unread;
+    const entry = this.#entries.get(identify(proposal)) ?? unread;
+    const hasGainedPast = entry.vote?.isProvisional === true && history.searchedFrom === undefined;
+
+    return hasGainedPast ? unread : entry;
   }
 
   #isDue(entry: Entry): boolean {

@@ -201,7 +201,7 @@ export class GovernorWatch {
       const failure = this.#reviews.findFailure(proposal);
       return failure === null ? [] : `Proposal ${proposal.id} was not read: ${failure}`;
     });
-    const lack = this.#awaitsSearch ? events.findDelay?.() : missing;
+    const lack = this.#awaitsSearch ? events.findDelay?.(LONGEST_LOOK_MS) : missing;
     const problems = lack == null ? unread : [lack, ...unread];
 
     // An endpoint's logs may trail its head for a moment, and that is no reason for a new search.
@@ -252,6 +252,11 @@ export class GovernorWatch {
     const key = identify(proposal);
     const isUntold = this.#isUntold(proposal);
     const before = isUntold ? undefined : this.#told.all.get(key);
+    // After a restart, the whole history usually comes within minutes, and a part of it could raise a false alarm.
+    const isSoonKnown =
+      vote.isProvisional === true && this.#deps.events.findDelay?.(LONGEST_LOOK_MS) === null;
+    if (isSoonKnown && before !== undefined) return;
+
     const { news, told } = findNews(vote, before, block);
 
     // The alert is stored first: a crash between these two lines repeats it, and does not lose it.

@@ -69,8 +69,9 @@ export interface GovernorLog {
   searchAgain(since: bigint, onFound: () => void, signal: AbortSignal): Promise<void>;
   /** Deletes the cache from which the log began, if there is one. */
   forget?(): void;
-  /** Of a log that finishes its search by itself: why that is overdue, or null. */
-  findDelay?(): string | null;
+  /** Of a log that finishes its search by itself: why that search is stuck, or has lasted so long; null otherwise. */
+  findDelay?(patienceMs: number): string | null;
+  readWhole?(block: Block, signal: AbortSignal): Promise<GovernorHistory>;
 }
 
 interface ResumableLog extends GovernorLog {

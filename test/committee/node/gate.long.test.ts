@@ -122,7 +122,7 @@ describe("A member whose committee scores only proposals", function () {
     await untilFailing();
   });
 
-  it("scores a proposal without the governor's old events, and fixes its class only with them", async () => {
+  it("signs no score without the governor's old events, while the other members fix the class", async () => {
     const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
     const oracle = await connection.ethers.getContractAt("ProposalOracle", gate.addressOf("ProposalOracle"));
     let oldestLogs = await connection.ethers.provider.getBlockNumber();
@@ -131,25 +131,24 @@ describe("A member whose committee scores only proposals", function () {
         throw new ChainError("RPC_REFUSED", "Pruned history unavailable.");
     };
 
-    await Promise.all(gate.nodes.splice(0).map((one) => one.close()));
+    await node.close();
     await connection.networkHelpers.mine(600);
-    for (const member of GATE_MEMBERS) gate.nodes.push(await gate.startMember(member, {}, { tamper }));
-    node = gate.nodes[0]!;
+    node = gate.nodes[0] = await gate.startMember(0, {}, { tamper });
 
     const grant = await dao.propose(dao.pay(50), "# Another grant\nTransfer 50 VOTE to the grantee.");
-    const market = await canceller.proposalMarketId(grant.id);
     await dao.untilVote(grant);
     await gate.beginRound();
-    await eventually("a degraded score is accepted", async () => (await oracle.score(market))[0].degraded);
-    await untilFailing("round", "votes", "watch");
+    await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
+    await eventually("the lack is told", () => listFailing(node).join() === "round,votes,watch");
 
+    const [{ contributors }] = await oracle.score(await canceller.proposalMarketId(grant.id));
+    expect(contributors).to.equal(3n);
+    expect(node.status()).to.have.deep.property("proposals", []);
     expect(JSON.stringify(node.checks())).to.contain("name an endpoint that keeps old logs");
-    await expect(canceller.fixRisk(grant.id)).to.revert(connection.ethers);
 
     oldestLogs = 0;
-    await untilFailing();
     await gate.beginRound();
-    await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
+    await untilFailing();
   });
 
   it("is told by doctor that a voting contract with a token is no governor", async () => {

@@ -50,7 +50,7 @@ describe("A node's log of a governor", () => {
 
     expect(await read()).not.to.have.property("searchedFrom");
     expect(await listIds()).to.deep.equal([1n, 2n, 3n]);
-    expect(log.findDelay()).to.equal(null);
+    expect(log.findDelay(600_000)).to.equal(null);
   });
 
   it("gives the newest proposals of a long history first, and says after ten minutes that others may be missing", async () => {
@@ -60,15 +60,31 @@ describe("A node's log of a governor", () => {
     expect(await read()).to.have.property("searchedFrom");
     expect(chain.asked.length).to.be.below(350);
     expect(await listIds()).to.deep.equal([3n]);
-    expect(log.findDelay()).to.equal(null);
+    expect(log.findDelay(600_000)).to.equal(null);
 
     state.nowMs += 601_000;
-    expect(log.findDelay()).to.contain("The old events of Harbour are still being searched");
+    expect(log.findDelay(600_000)).to.contain("The old events of Harbour are still being searched");
 
     release(null);
     await untilWhole();
     expect(await listIds()).to.deep.equal([1n, 2n, 3n]);
-    expect(log.findDelay()).to.equal(null);
+    expect(log.findDelay(600_000)).to.equal(null);
+  });
+
+  it("gives a whole history or none to a reader that needs it, and searches on when that reader gives up", async () => {
+    const { chain, state, release, log, untilWhole } = aLog(10);
+    const head = chain.blockOf(BigInt(HEAD));
+    const round = new AbortController();
+    state.heldBefore = 15_000;
+
+    const reading = log.readWhole(head, round.signal).catch(() => "called off");
+    await eventually("the search is under way", () => chain.asked.length > 400);
+    round.abort();
+    expect(await reading).to.equal("called off");
+
+    release(null);
+    await untilWhole();
+    expect((await log.readWhole(head, NEVER)).proposals).to.have.length(3);
   });
 
   it("takes a refusal for no end of the history, and goes on once the endpoint answers", async () => {
@@ -76,7 +92,7 @@ describe("A node's log of a governor", () => {
     state.oldestLogs = 5_000;
 
     expect(await read()).to.have.property("searchedFrom", 5_000n);
-    expect(log.findDelay()).to.match(/cannot be read: .* Pruned\./);
+    expect(log.findDelay(600_000)).to.match(/cannot be read: .* Pruned\./);
 
     state.oldestLogs = 0;
     await untilWhole();

@@ -281,8 +281,30 @@ describe("A node without a seat that watches a governor", () => {
     };
     await start({ tamper });
 
-    expect((await listener.hear("proposal.appeared", drain.id)).class).to.equal("Strict");
+    const alert = await listener.hear("proposal.appeared", drain.id);
+    expect(alert.class).to.equal("Strict");
+    expect(alert.text).to.contain("Not checked: The governor's events were searched only from block");
     expect(await readPage(node!)).to.have.property("missingVotes");
+  });
+
+  it("reviews a proposal anew once it has the old events, and tells nothing twice", async () => {
+    await connection.networkHelpers.mine(1_000);
+    const drain = await dao.proposeDrain();
+    let isPruned = true;
+
+    await start({
+      tamper: (method, [filter]) => {
+        if (isPruned && method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < 300)
+          throw new ChainError("RPC_REFUSED", "Pruned history unavailable.");
+      },
+    });
+    await listener.hear("proposal.appeared", drain.id);
+    expect(JSON.stringify(await readPage(node!))).to.contain("searched only from block");
+
+    isPruned = false;
+    await shows(drain, "pending");
+    expect(JSON.stringify(await readPage(node!))).not.to.contain("searched only from block");
+    expect(listener.listEvents(drain.id)).to.deep.equal(["proposal.appeared"]);
   });
 
   it("finds a drain whose event the endpoint left out for a long time", async () => {
