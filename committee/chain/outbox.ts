@@ -1,6 +1,7 @@
 import type { Hex } from "../lib/hex.ts";
 import { addressOfKey } from "../lib/keys/keys.ts";
 import type { Key } from "../lib/keys/keys.ts";
+import { NO_HASH } from "../lib/hex.ts";
 import type { SentTransaction } from "../store/sqlite.ts";
 import { bidAgain, bidFirst, findTipLimit } from "./bids.ts";
 import { findLowestCeiling, isOverFeeCap, isPricedOut } from "./fee-cap.ts";
@@ -221,7 +222,7 @@ export class Outbox {
     try {
       return await submission.send(first);
     } catch (error) {
-      const refused = { round: call.round, nonce, hash: "0x", ...NO_FEES } as const;
+      const refused = { round: call.round, nonce, hash: NO_HASH, ...NO_FEES } as const;
       if (!signal.aborted) store.recordSent(this.#waiting.find(nonce)?.newest.sent ?? refused, lane);
       throw error;
     }

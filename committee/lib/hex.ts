@@ -11,6 +11,9 @@ export function fromHex(hex: string): Buffer {
   return Buffer.from(hex.slice(2), "hex");
 }
 
+/** Marks a record that stands for no transaction. */
+export const NO_HASH = "0x";
+
 /** The same hexadecimal in lower case, so that texts compare as bytes do. */
 export function lowerHex(hex: string): Hex {
   return hex.toLowerCase() as Hex;

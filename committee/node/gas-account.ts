@@ -1,6 +1,7 @@
 import { formatEther } from "ethers";
 import { DEFAULT_FEE_CAP } from "../chain/fee-cap.ts";
 import { readFees } from "../chain/fees.ts";
+import type { Fees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
@@ -9,7 +10,14 @@ import type { Cost } from "./bill/spending.ts";
 
 /** An account that pays for the node's transactions. */
 export type GasAccount = { readonly address: Hex; readonly chainId: number } & (
-  { readonly balance: string; readonly roundsLeft: number } | { readonly unread: string }
+  | {
+      readonly balance: string;
+      readonly roundsLeft: number;
+      /** Why its past payments could not be read, so that `roundsLeft` rests on the estimate alone. */
+      readonly unmeasured?: string;
+    }
+  /** It has a balance if only the price of gas is unknown. */
+  | { readonly unread: string; readonly balance?: string }
 );
 
 export interface Payer {
@@ -34,30 +42,47 @@ export async function readGasAccount(
   signal: AbortSignal,
 ): Promise<GasAccount> {
   const labels = { account: address, chain: String(chainId) };
-  try {
-    const [answer, fees, spent] = await Promise.all([
-      rpc.send("eth_getBalance", [address, "latest"], signal),
-      readFees(chainId, rpc, signal),
-      readRoundCost?.(signal),
-    ]);
-    const wei = BigInt(answer as string);
-    // The offer has room for twice the base fee, which is not paid.
-    const price = (fees.maxFeePerGas + fees.maxPriorityFeePerGas) / 2n || 1n;
-    // A transaction is fitted to the client's cap, so it needs no more than that however dear gas is.
-    const largestWei = largestGas * fees.maxFeePerGas;
-    const free = wei - (largestWei < DEFAULT_FEE_CAP ? largestWei : DEFAULT_FEE_CAP);
-    const costs = [price * roundGas, price * (spent?.gasUsed ?? 0n), spent?.paidWei ?? 0n];
-    const roundWei = costs.reduce((most, cost) => (cost > most ? cost : most), 1n);
-    const roundsLeft = Math.max(0, Number(free / roundWei));
-    const balance = formatEther(wei);
+  const [wei, fees, spent] = await Promise.allSettled([
+    rpc.send("eth_getBalance", [address, "latest"], signal).then((answer) => BigInt(answer as string)),
+    readFees(chainId, rpc, signal),
+    readRoundCost?.(signal),
+  ]);
 
-    metrics.set("breakwater_gas_balance", Number(balance), labels);
-    metrics.set("breakwater_gas_rounds_left", roundsLeft, labels);
-    return { address, chainId, balance, roundsLeft };
-  } catch (error) {
-    signal.throwIfAborted();
-    metrics.clear("breakwater_gas_balance", labels);
-    metrics.clear("breakwater_gas_rounds_left", labels);
-    return { address, chainId, unread: messageOf(error) };
-  }
+  // Past payments may use up the time, and what has come by then still counts.
+  if (wei.status === "rejected" || fees.status === "rejected") signal.throwIfAborted();
+  metrics.clear("breakwater_gas_balance", labels);
+  metrics.clear("breakwater_gas_rounds_left", labels);
+  if (wei.status === "rejected") return { address, chainId, unread: messageOf(wei.reason) };
+
+  const account = { address, chainId, balance: formatEther(wei.value) };
+  metrics.set("breakwater_gas_balance", Number(account.balance), labels);
+  if (fees.status === "rejected") return { ...account, unread: messageOf(fees.reason) };
+
+  const cost = spent.status === "fulfilled" ? spent.value : undefined;
+  const roundsLeft = countRounds(wei.value, fees.value, { largestGas, roundGas, cost });
+  metrics.set("breakwater_gas_rounds_left", roundsLeft, labels);
+
+  return {
+    ...account,
+    roundsLeft,
+    ...(spent.status === "rejected" && { unmeasured: messageOf(spent.reason) }),
+  };
+}
+
+interface Needs {
+  readonly largestGas: bigint;
+  readonly roundGas: bigint;
+  readonly cost: Cost | undefined;
+}
+
+function countRounds(wei: bigint, fees: Fees, { largestGas, roundGas, cost }: Needs): number {
+  // The offer has room for twice the base fee, which is not paid.
+  const price = (fees.maxFeePerGas + fees.maxPriorityFeePerGas) / 2n || 1n;
+  // A transaction is fitted to the client's cap, so it needs no more than that however dear gas is.
+  const largestWei = largestGas * fees.maxFeePerGas;
+  const free = wei - (largestWei < DEFAULT_FEE_CAP ? largestWei : DEFAULT_FEE_CAP);
+
+  const costs = [price * roundGas, price * (cost?.gasUsed ?? 0n), cost?.paidWei ?? 0n];
+  const roundWei = costs.reduce((most, one) => (one > most ? one : most), 1n);
+  return Math.max(0, Number(free / roundWei));
 }

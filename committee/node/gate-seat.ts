@@ -160,13 +160,16 @@ export class GateSeat implements NodeJob {
     const { config, rpc, clock } = this.#deps;
     const at = pinnedAt({ rpc, contracts: config.chain, signal: this.#stop.signal }, head);
 
-    const isKnown =
-      this.#digest !== null && this.#digest === (await readCommitteeDigest(config.chain.committee, at));
-    if (!isKnown) await this.#readCommittee(at);
-
-    if (clock.now() - this.#readAt < EVERY_MS) return;
-    await this.#readVitals();
-    this.#readAt = clock.now();
+    try {
+      const isKnown =
+        this.#digest !== null && this.#digest === (await readCommitteeDigest(config.chain.committee, at));
+      if (!isKnown) await this.#readCommittee(at);
+    } finally {
+      if (clock.now() - this.#readAt >= EVERY_MS) {
+        await this.#readVitals();
+        this.#readAt = clock.now();
+      }
+    }
   }
 
   async #readCommittee(at: PinnedReader): Promise<void> {

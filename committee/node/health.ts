@@ -75,6 +75,9 @@ export function healthChecks(input: HealthInput): readonly HealthCheck[] {
       `The last round failed: ${ended(reason ?? "see the log")}`,
     prices: lastRound !== null && problemOfScores(lastRound),
     ...problemsAfterRounds(input.keeping, vitals?.unkept),
+    ...(vitals?.unreadLedger !== undefined && {
+      keeper: `Whether anybody keeps the ledger cannot be read: ${ended(vitals.unreadLedger)}`,
+    }),
     ...(input.hooks ? { hooks: problemOfHooks(input.hooks) } : {}),
     ...(input.proposals === null ? {} : { proposals: problemOfProposals(input.proposals) }),
   };
@@ -104,7 +107,11 @@ const LEAST_ROUNDS_LEFT = 24;
 
 function problemOfAccount(account: GasAccount): string | false {
   const name = `The gas account ${account.address} on chain ${account.chainId}`;
-  if ("unread" in account) return `${name} cannot be read: ${ended(account.unread)}`;
+  if ("unread" in account)
+    return account.balance === undefined
+      ? `${name} cannot be read: ${ended(account.unread)}`
+      : `${name} holds ${account.balance}, but the price of gas cannot be read: ${ended(account.unread)}`;
+
   return (
     account.roundsLeft < LEAST_ROUNDS_LEFT &&
     `${name} holds ${account.balance}, which pays for ${account.roundsLeft} rounds: send it some of the chain's currency.`

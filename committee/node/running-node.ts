@@ -196,11 +196,13 @@ export class RunningNode implements NodeView {
     for await (const head of heads) {
       this.#noteHead(head);
       deps.heads.fire(head);
-      try {
-        for (const job of this.#jobs) await job.onHead?.(head, signal);
-      } catch (error) {
-        if (!signal.aborted)
-          deps.log.error({ event: "head.failed", reason: messageOf(error) }, "A head was lost.");
+      for (const job of this.#jobs) {
+        try {
+          await job.onHead?.(head, signal);
+        } catch (error) {
+          if (signal.aborted) break;
+          deps.log.error({ event: "head.failed", reason: messageOf(error) }, "A job has lost a head.");
+        }
       }
     }
   }

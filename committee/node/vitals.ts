@@ -1,3 +1,4 @@
+import { messageOf } from "../lib/errors.ts";
 import { addressOfKey, RemoteKey } from "../lib/keys/keys.ts";
 import { Turns } from "../lib/turns.ts";
 import { pinnedAt } from "../chain/chain-reader.ts";
@@ -27,6 +28,8 @@ export interface VitalsState {
   readonly signerFailures: readonly (string | null)[];
   /** Why nobody seems to keep the ledger; null if somebody does; absent while nothing shows it. */
   readonly unkept?: string | null;
+  /** Why the last reading of `unkept` has failed. */
+  readonly unreadLedger?: string | undefined;
 }
 
 /** With its name in the store, and the gas that its jobs are expected to take in a round. */
@@ -79,10 +82,20 @@ export class Vitals extends Turns {
     if (roster === undefined || (!hasRoundEnded && clock.now() - this.#readAt < EVERY_MS)) return;
     this.#readAt = clock.now();
     this.replace(head.timestamp / roster.roundLength, async (signal) => {
-      await this.readAccounts(roster, signal);
-      if (hasRoundEnded) await this.#readLedger(head, roster, signal);
-      // Each key keeps why it failed.
-      await Promise.allSettled(this.#remote.map((key) => key.assertHeld(signal)));
+      const readsLedger = hasRoundEnded || this.#state.unreadLedger !== undefined;
+      const [ledger] = await Promise.allSettled([
+        readsLedger && this.#readLedger(head, roster, signal),
+        this.readAccounts(roster, signal),
+        // Each key keeps why it failed.
+        ...this.#remote.map((key) => key.assertHeld(signal)),
+      ]);
+
+      const hasFailed = ledger.status === "rejected";
+      // A newer reading has taken over, which says nothing about the ledger.
+      if (hasFailed && signal.aborted) throw ledger.reason;
+
+      this.#state = { ...this.#state, unreadLedger: hasFailed ? messageOf(ledger.reason) : undefined };
+      if (hasFailed) throw ledger.reason;
     });
   }
 

@@ -1,4 +1,5 @@
 import type { SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
+import { NO_HASH } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { toJson } from "../lib/json.ts";
 import { openDatabase, pack, toStoreError, unpack } from "./database.ts";
@@ -240,9 +241,14 @@ export function openSqliteStore(file: string) {
       const [row] = rows("SELECT * FROM sent WHERE lane = ? ORDER BY id DESC LIMIT 1", lane);
       return row === undefined ? null : toSent(row);
     },
-    /** Every version that was signed with one nonce in a lane, the oldest first. */
-    sentAt: (lane: string, nonce: number): SentTransaction[] =>
-      rows("SELECT * FROM sent WHERE lane = ? AND nonce = ? ORDER BY id", lane, nonce).map(toSent),
+    /** Every version that was signed with one nonce in a lane, the oldest first. A row without a hash marks a refusal, and no version is left after it. */
+    sentAt(lane: string, nonce: number): SentTransaction[] {
+      const all = rows("SELECT * FROM sent WHERE lane = ? AND nonce = ? ORDER BY id", lane, nonce).map(
+        toSent,
+      );
+
+      return all.at(-1)?.hash === NO_HASH ? [] : all.filter(({ hash }) => hash !== NO_HASH);
+    },
     /**
      * Keeps a verified observation of any member. A second, different one of the same member and round is kept beside
      * the first, as evidence of equivocation.

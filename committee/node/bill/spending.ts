@@ -1,3 +1,4 @@
+import { isRefused } from "../../chain/logs.ts";
 import { findReceipt } from "../../chain/receipts.ts";
 import type { Receipt } from "../../chain/receipts.ts";
 import type { Rpc } from "../../chain/rpc.ts";
@@ -53,7 +54,11 @@ export class Spending {
 
     for (this.#nonce ??= mined; this.#nonce < mined; this.#nonce++) {
       const hashes = store.sentAt(lane, this.#nonce).map(({ hash }) => hash);
-      const receipt = await findReceipt(hashes, rpc, signal);
+      // An endpoint that refuses one receipt must not hold up all later ones.
+      const receipt = await findReceipt(hashes, rpc, signal).catch((error: unknown) => {
+        if (isRefused(error)) return null;
+        throw error;
+      });
 
       if (receipt !== null)
         this.#payments = [...this.#payments, { at, gasUsed: receipt.gasUsed, paidWei: receipt.paidWei }];

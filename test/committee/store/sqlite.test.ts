@@ -248,6 +248,20 @@ describe("The SQLite store", () => {
     store.close();
   });
 
+  it("gives no marker of a refusal as a transaction", () => {
+    const report = { round: 3n, nonce: 7, hash: hash("tx"), maxFeePerGas: 5n, maxPriorityFeePerGas: 1n };
+    const again = { ...report, hash: hash("again") };
+    const store = openSqliteStore(file);
+
+    store.recordSent(report, "home");
+    store.recordSent({ ...report, hash: "0x", maxFeePerGas: 0n, maxPriorityFeePerGas: 0n }, "home");
+    expect(store.sentAt("home", 7)).to.deep.equal([]);
+
+    store.recordSent(again, "home");
+    expect(store.sentAt("home", 7)).to.deep.equal([report, again]);
+    store.close();
+  });
+
   it("remembers what was sent lane by lane: one account on one chain", () => {
     const store = openSqliteStore(file);
     const sent = { round: 3n, nonce: 7, hash: hash("tx"), maxFeePerGas: 5n, maxPriorityFeePerGas: 1n };

@@ -78,3 +78,17 @@ describe("The rounds that a gas account still pays for", () => {
     expect(await pass(24, { gasUsed: toQuantity(1_000_000) })).to.include({ roundsLeft: 200 });
   });
 });
+
+describe("A gas account whose price of gas cannot be read", () => {
+  it("shows its balance, and no number of rounds", async () => {
+    const send = (method: string): Promise<string> =>
+      method === "eth_getBalance"
+        ? Promise.resolve(toQuantity(10n ** 17n))
+        : Promise.reject(new Error("Down."));
+    const payer = { address: lowerHex(toBeHex(1, 20)), chainId: 1, rpc: { send }, largestGas: 0n };
+
+    expect(await readGasAccount(payer, ESTIMATED_GAS, createMetrics("test"), signal))
+      .to.include({ balance: "0.1", unread: "Down." })
+      .and.not.have.property("roundsLeft");
+  });
+});
