@@ -7,10 +7,8 @@ import type { RiskClass } from "../../page/types.ts";
 
 /** What the alerts have said of one proposal. It is stored, so its fields keep their meaning. */
 export interface Told {
-  /** The worst class that was named, other than by a provisional review. */
+  /** The worst class that was named. */
   readonly class: RiskClass;
-  /** The worst that provisional reviews have named since the last final one. */
-  readonly provisionalClass?: RiskClass;
   /** The gate's quorum that was announced last; null while the proposal has only needed the normal one. */
   readonly quorum: bigint | null;
   readonly execution: boolean;
@@ -36,9 +34,6 @@ export interface News {
 const RANKS: Readonly<Record<RiskClass, number>> = { Low: 0, Elevated: 1, Strict: 2 };
 
 const findWorst = (a: RiskClass, b: RiskClass): RiskClass => (RANKS[b] > RANKS[a] ? b : a);
-
-const findNamedClass = (told: Told | undefined): RiskClass =>
-  findWorst(told?.class ?? "Low", told?.provisionalClass ?? "Low");
 
 /** The worse of what the rules say now, and of what a committee's score has fixed. */
 export const findClass = ({ review, risk }: Review): RiskClass =>
@@ -87,15 +82,14 @@ export function findNews(
   // An endpoint that is behind has undone nothing. After a real reorganisation, the chain soon passes that block.
   if (told?.end != null && block.number <= told.end.block && !hasEnded(vote)) return { news: null, told };
 
-  const finalClass = told?.class ?? "Low";
-  const riskClass = findWorst(findClass(vote), vote.isProvisional ? findNamedClass(told) : finalClass);
+  const riskClass = findWorst(findClass(vote), told?.class ?? "Low");
   const isShort = lacksRaisedQuorum(vote) && hasPassed(vote);
   const endsGate = told?.endsGate ?? vote.endsGate;
   const isRisky =
     riskClass !== "Low" || isShort || endsGate !== undefined || (vote.warnings ?? []).length > 0;
 
   const after: Told = {
-    ...(vote.isProvisional ? { class: finalClass, provisionalClass: riskClass } : { class: riskClass }),
+    class: riskClass,
     quorum: findAnnouncedQuorum(vote, told?.quorum ?? null),
     execution: told?.execution === true || (isRisky && isSoonExecutable(vote, Number(block.timestamp))),
     ...(endsGate !== undefined && { endsGate }),
@@ -117,6 +111,32 @@ export function findNews(
   const text = describe(vote, [lead, ...describeLostGate(vote, told, after)], riskClass);
 
   return { news: { event, text, class: riskClass, isUrgent }, told: after };
+}
+
+/** What has been told of a proposal from the governor's whole history, and before that from a part of it. */
+export interface Tellings {
+  readonly told: Told | undefined;
+  readonly early: Told | undefined;
+}
+
+/**
+ * A provisional review only bridges the time until a proposal's first final one, and changes nothing that the final ones owe.
+ * The first final alert is left out if it would only repeat the provisional ones.
+ */
+export function findNewsOfSearch(
+  vote: Review,
+  { told, early }: Tellings,
+  block: Block,
+): Tellings & { readonly news: News | null } {
+  if (vote.isProvisional === true && told !== undefined) return { news: null, told, early };
+
+  const sinceEarly = findNews(vote, early, block);
+  if (vote.isProvisional === true)
+    return { news: sinceEarly.news, told, early: sinceEarly.news === null ? early : sinceEarly.told };
+
+  const final = findNews(vote, told, block);
+  const isRepeat = told === undefined && sinceEarly.news === null && final.told.class === early?.class;
+  return { news: isRepeat ? null : final.news, told: final.told, early };
 }
 
 /** Whether it is known that no gate applies to a proposal that is under way. */
@@ -164,7 +184,7 @@ function findEvent(before: Told | undefined, after: Told, isRisky: boolean): New
   }
   if (before === undefined) return "proposal.appeared";
   if (before.end !== null && isFollowed) return "proposal.resumed";
-  if (!isAtLeast(findNamedClass(before), findNamedClass(after))) return "proposal.rose";
+  if (after.class !== before.class) return "proposal.rose";
   if (after.callsReplaced !== before.callsReplaced) return "proposal.outdated";
   if (after.execution !== before.execution) return "proposal.executable";
 
@@ -185,7 +205,7 @@ function describeEvent(event: NewsEvent, vote: Review, before: Told | undefined)
     case "proposal.appeared":
       return `A new ${subject} is under way.`;
     case "proposal.rose":
-      return `The class of a ${subject} has risen. It was ${findNamedClass(before)}, and is now:`;
+      return `The class of a ${subject} has risen. It was ${before?.class ?? "Low"}, and is now:`;
     case "proposal.quorum":
       if (before?.quorum == null) return `The quorum of a ${subject} is raised.`;
       return `The quorum of a ${subject} has changed${hasRaisedQuorum(vote) ? "" : " back to the normal one"}.`;

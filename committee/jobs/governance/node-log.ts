@@ -70,12 +70,13 @@ export class NodeLog implements GovernorLog {
     const subject = `The old events of ${this.#name}`;
     const harm = "Without them, the node may miss a proposal, and signs no score for one.";
     const laterBlock = 'or a later "fromBlock"';
+    const cause = failure === null ? "" : ` ${messageOf(failure.error)}`;
 
-    if (failure !== null && isRefused(failure.error))
-      return `${subject} cannot be read: name an endpoint that keeps old logs, ${laterBlock}. ${harm} ${messageOf(failure.error)}`;
+    if (isRefused(failure?.error))
+      return `${subject} cannot be read: name an endpoint that keeps old logs, ${laterBlock}. ${harm}${cause}`;
     if (this.#deps.clock.now() - begunAt < patienceMs) return null;
 
-    return `${subject} are still being searched: wait, or name an endpoint that gives more blocks of logs at a time, ${laterBlock}. ${harm}`;
+    return `${subject} are still being searched: wait, or name an endpoint that gives more blocks of logs at a time, ${laterBlock}. ${harm}${cause}`;
   }
 
   async #read(

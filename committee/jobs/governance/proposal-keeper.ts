@@ -61,7 +61,10 @@ export class ProposalKeeper {
   get state(): ProposalsState {
     const delays = this.#deps.governors.flatMap(({ log }) => log.findDelay?.(0) ?? []);
 
-    return { proposals: this.#proposals, failure: delays[0] ?? this.#turns.failure };
+    return {
+      proposals: this.#proposals,
+      failure: [...delays, this.#turns.failure ?? []].flat().join(" ") || null,
+    };
   }
 
   /** A new block: the first one of a round begins its turn, and calls off the one before. Returns at once. */

@@ -43,6 +43,8 @@ const describeBasis = ({ state, tally }: Review): string =>
 const isOutdated = ({ vote, basis, failure }: Entry): boolean =>
   vote === null || failure !== null || describeBasis(vote) !== basis;
 
+const isSettled = ({ vote, basis }: Entry): boolean => vote !== null && basis !== null && hasEnded(vote);
+
 const keys = new WeakMap<CreatedProposal, Hex>();
 
 /** Bravo numbers its proposals, so after a reorganisation the same id can stand for other calls. */
@@ -116,7 +118,7 @@ export class Reviews {
     // The one that has waited longest comes first, so proposals that keep failing cannot starve a new one.
     const due = [
       ...current.filter(({ entry }) => this.#isDue(entry)).sort((a, b) => a.entry.triedAt - b.entry.triedAt),
-      ...past.filter(({ entry }) => entry.failure === null && (entry.vote === null || !hasEnded(entry.vote))),
+      ...past.filter(({ entry }) => entry.failure === null && !isSettled(entry)),
     ];
     for (const one of due.slice(0, MOST_EXAMINATIONS)) {
       const vote = await this.#examine(one.proposal, one.entry, dao);
@@ -138,7 +140,8 @@ export class Reviews {
     const entry = this.#entries.get(identify(proposal)) ?? unread;
     const hasGainedPast = entry.vote?.isProvisional === true && history.searchedFrom === undefined;
 
-    return hasGainedPast ? unread : entry;
+    // Its review stays until a new examination has replaced it.
+    return hasGainedPast && entry.basis !== null ? { ...entry, basis: null, triedAt: unread.triedAt } : entry;
   }
 
   #isDue(entry: Entry): boolean {

@@ -16,7 +16,7 @@ import type { Dao } from "../../proposals/chain/dao.ts";
 import type { CreatedProposal, GovernorLog } from "../../proposals/chain/governor-log.ts";
 import { findUnderWay } from "../../proposals/chain/under-way.ts";
 import { GapSearch } from "./gap-search.ts";
-import { findNews } from "./news.ts";
+import { findNews, findNewsOfSearch } from "./news.ts";
 import type { News, Told } from "./news.ts";
 import { Reviews, identify } from "./reviews.ts";
 import type { ReviewsDeps } from "./reviews.ts";
@@ -47,11 +47,17 @@ const SHOWN_PROBLEMS = 3;
 const REVIEW_EVERY_MS = 3_600_000;
 const FRESH_MS = 60_000;
 
+function noteChange(notes: Notes<Told>, key: Hex, before: Told | undefined, after: Told | undefined): void {
+  if (after !== undefined && toJson(after) !== toJson(before ?? null)) notes.put(new Map([[key, after]]));
+}
+
 /** Follows one governor, and tells each piece of news about its proposals once. It needs no key and no contract. */
 export class GovernorWatch {
   readonly #deps: WatchDeps;
   readonly #reviews: Reviews;
   readonly #told: Notes<Told>;
+  /** By provisional reviews. */
+  readonly #toldEarly: Notes<Told>;
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
   /** As of the start, so that a webhook which refuses everything is not sent the same alert without end. */
@@ -76,6 +82,7 @@ export class GovernorWatch {
     this.#gaps = new GapSearch(deps.events, deps);
     this.#reviews = new Reviews(deps);
     this.#told = openNotes(store, governor, `proposals told to ${audience}`);
+    this.#toldEarly = openNotes(store, governor, `proposals told early to ${audience}`);
     this.#began = openNotes(store, governor, `first block watched for ${audience}`);
     // Only a webhook drops alerts, so telling the log makes up for none.
     this.#untold = audience === "the log" ? null : openUntoldProposals(store, governor);
@@ -234,6 +241,7 @@ export class GovernorWatch {
     if (this.#isUntold(proposal)) return true;
 
     const told = this.#told.all.get(identify(proposal));
+    if (told === undefined && this.#toldEarly.all.has(identify(proposal))) return true;
     if (told === undefined)
       return proposal.at.blockNumber > (this.#began.all.get(this.#deps.governor.governor) ?? Infinity);
     if (told.end === null) return true;
@@ -252,16 +260,17 @@ export class GovernorWatch {
     const key = identify(proposal);
     const isUntold = this.#isUntold(proposal);
     const before = isUntold ? undefined : this.#told.all.get(key);
-    // After a restart, the whole history usually comes within minutes, and a part of it could raise a false alarm.
-    const isSoonKnown =
-      vote.isProvisional === true && this.#deps.events.findDelay?.(LONGEST_LOOK_MS) === null;
-    if (isSoonKnown && before !== undefined) return;
+    const early = isUntold ? undefined : this.#toldEarly.all.get(key);
+    // A log that does not finish its search by itself may never give a final review.
+    const found =
+      this.#deps.events.findDelay === undefined
+        ? { ...findNews(vote, before, block), early }
+        : findNewsOfSearch(vote, { told: before, early }, block);
 
-    const { news, told } = findNews(vote, before, block);
-
-    // The alert is stored first: a crash between these two lines repeats it, and does not lose it.
-    if (news !== null) this.#deps.tell(news, vote);
-    if (toJson(told) !== toJson(before ?? null)) this.#told.put(new Map([[key, told]]));
+    // The alert is stored first: a crash between these lines repeats it, and does not lose it.
+    if (found.news !== null) this.#deps.tell(found.news, vote);
+    noteChange(this.#told, key, before, found.told);
+    noteChange(this.#toldEarly, key, early, found.early);
     if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), false]]));
   }
 }

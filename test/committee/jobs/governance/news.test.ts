@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { findNews } from "../../../../committee/jobs/governance/news.ts";
-import type { Told } from "../../../../committee/jobs/governance/news.ts";
+import { findNews, findNewsOfSearch } from "../../../../committee/jobs/governance/news.ts";
+import type { News, Tellings, Told } from "../../../../committee/jobs/governance/news.ts";
 import type { Review } from "../../../../committee/page/review.ts";
 import type { RiskClass } from "../../../../committee/page/types.ts";
 import { blockAt } from "../../proposals/chain/aChainOfLogs.ts";
@@ -19,30 +19,84 @@ const PENDING = {
   names: {},
 };
 
-/** The event that follows each review. A class with a question mark is provisional. */
-function listEvents(...classes: readonly (RiskClass | `${RiskClass}?`)[]): (string | null)[] {
-  let told: Told | undefined;
+const CLASSES: readonly RiskClass[] = ["Low", "Elevated", "Strict"];
 
-  return classes.map((named) => {
-    const review = { class: named.replace("?", ""), scoreBps: 0 };
-    const vote = { ...PENDING, review, ...(named.endsWith("?") && { isProvisional: true }) };
-    const found = findNews(vote as unknown as Review, told, blockAt(1n));
+const aReview = (riskClass: RiskClass, isProvisional: boolean, state = "pending"): Review =>
+  ({
+    ...PENDING,
+    state,
+    review: { class: riskClass, scoreBps: 0 },
+    ...(isProvisional && { isProvisional }),
+  }) as unknown as Review;
 
-    told = found.told;
-    return found.news?.event.replace("proposal.", "") ?? null;
+/** Every order of so many reviews. The proposal is executed before any one of them, or not at all. */
+function listOrders(length: number, hasEnded = false): Review[][] {
+  if (length === 0) return [[]];
+
+  return [...new Set([hasEnded, true])].flatMap((isOver) =>
+    CLASSES.flatMap((one) =>
+      [false, true].map((early) => aReview(one, early, isOver ? "executed" : "pending")),
+    ).flatMap((first) => listOrders(length - 1, isOver).map((rest) => [first, ...rest])),
+  );
+}
+
+function listAlerts(reviews: readonly Review[]): (News | null)[] {
+  let tellings: Tellings = { told: undefined, early: undefined };
+
+  return reviews.map((vote) => {
+    const found = findNewsOfSearch(vote, tellings, blockAt(1n));
+    tellings = found;
+    return found.news;
   });
 }
 
-describe("News from a part of a governor's events", () => {
-  it("is told once, also if the whole history confirms it", () => {
-    expect(listEvents("Low", "Strict?", "Strict?", "Strict")).to.deep.equal(["appeared", "rose", null, null]);
+const nameOrder = (reviews: readonly Review[]): string =>
+  reviews
+    .map(({ review, isProvisional, state }) => `${review.class}${isProvisional ? "?" : ""} ${state}`)
+    .join();
+
+const summarize = (news: News | null): string | null => news && `${news.event} ${news.class}`;
+
+describe("Alerts from any order of provisional and final reviews", () => {
+  const orders = listOrders(4);
+
+  it("tell the class of each alert that the final reviews alone would send, by that review at the latest", () => {
+    for (const reviews of orders) {
+      const alerts = listAlerts(reviews);
+      let told: Told | undefined;
+
+      for (const [place, vote] of reviews.entries()) {
+        if (vote.isProvisional === true) continue;
+
+        const owed = findNews(vote, told, blockAt(1n));
+        const last = alerts.slice(0, place + 1).findLast((alert) => alert !== null);
+        told = owed.told;
+
+        if (owed.news === null) expect(alerts[place]).to.equal(null);
+        else expect(last?.class, nameOrder(reviews)).to.equal(owed.news.class);
+        if (owed.news?.event === "proposal.ended") expect(last?.event).to.equal("proposal.ended");
+      }
+    }
   });
 
-  it("does not hide a later rise if the whole history refutes it", () => {
-    expect(listEvents("Strict?", "Low", "Strict")).to.deep.equal(["appeared", null, "rose"]);
+  it("never say the same twice in a row", () => {
+    for (const reviews of orders) {
+      const said = listAlerts(reviews).flatMap((news) => summarize(news) ?? []);
+
+      expect(
+        said.filter((one, place) => one === said[place - 1]),
+        nameOrder(reviews),
+      ).to.deep.equal([]);
+    }
   });
 
-  it("is followed by an alert if the whole history shows more harm", () => {
-    expect(listEvents("Low?", "Elevated")).to.deep.equal(["appeared", "rose"]);
+  it("come at once for a new proposal, and not from a part of the past once the whole is known", () => {
+    const reviews = [aReview("Strict", true), aReview("Low", false), aReview("Elevated", true)];
+
+    expect(listAlerts(reviews).map(summarize)).to.deep.equal([
+      "proposal.appeared Strict",
+      "proposal.appeared Low",
+      null,
+    ]);
   });
 });

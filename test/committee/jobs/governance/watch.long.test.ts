@@ -302,8 +302,13 @@ describe("A node without a seat that watches a governor", () => {
     expect(JSON.stringify(await readPage(node!))).to.contain("searched only from block");
 
     isPruned = false;
+    await eventually("the review is final", async () => {
+      const { votes } = await readPage(node!);
+      expect(votes, "the vote stays meanwhile").to.have.length(1);
+
+      return !JSON.stringify(votes).includes("searched only from block");
+    });
     await shows(drain, "pending");
-    expect(JSON.stringify(await readPage(node!))).not.to.contain("searched only from block");
     expect(listener.listEvents(drain.id)).to.deep.equal(["proposal.appeared"]);
   });
 
