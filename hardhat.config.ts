@@ -20,7 +20,6 @@ const ON_A_HOT_PATH = [
   "contracts/ProposalOracle.sol",
   "contracts/MirrorCommittee.sol",
   "test/mocks/NaiveRiskOracle.sol",
-  "contracts/SkillLedger.sol",
   "contracts/liquidity/ScoreFeeHook.sol",
   "test/symbolic/report/RoundProofs.sol",
 ];
@@ -28,6 +27,7 @@ const ON_A_HOT_PATH = [
 /** What its base contract leaves little room for, under the limit on a contract's code: the IR makes it smaller. */
 const NEAR_THE_SIZE_LIMIT = [
   "contracts/governance/RiskGatedGovernor.sol",
+  "contracts/SkillLedger.sol",
   "contracts/SampledSkillLedger.sol",
   "contracts/successors/SuccessorGuardian.sol",
 ];

@@ -15,8 +15,8 @@ import {MarketId, MarketKind} from "./types/MarketId.sol";
 /// @title SampledSkillLedger
 /// @notice A skill ledger that rates one round of each period, because the forecasts of one day overlap.
 ///
-/// Time model: members have every round witnessed, as in `SkillLedger`. A period closes `maxAge` after its end, because
-/// the oracle's `maxAge` is the limit for witnessing a round. The seed feed's first price after that selects the round
+/// Time model: every round's forecasts are committed, as in `SkillLedger`. A period closes `maxAge` after its end, because
+/// the oracle's `maxAge` is the limit for a round's report. The seed feed's first price after that selects the round
 /// that is rated. Unlike a block hash, that price stays readable, so nobody can get another selection by waiting.
 ///
 /// Guarantees

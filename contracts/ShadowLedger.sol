@@ -5,6 +5,7 @@ import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 import {ICommittee} from "./interfaces/ICommittee.sol";
+import {ICommittingShadowLedger} from "./interfaces/ICommittingShadowLedger.sol";
 import {IModelRegistry} from "./interfaces/IModelRegistry.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
 import {IShadowLedger} from "./interfaces/IShadowLedger.sol";
@@ -17,28 +18,35 @@ import {MarketId} from "./types/MarketId.sol";
 /// @notice What models in shadow would have lost, beside what the committee lost on the same events: what the DAO reads
 /// before it activates one.
 ///
-/// Time model: the skill ledger's. A forecast is witnessed within the oracle's `maxAge`, and counted once its event is
+/// Time model: the skill ledger's. A forecast is committed within half a round, and counted once its event is
 /// settled and its round counted there.
 ///
 /// Guarantees
 /// - C2 Nothing here changes a score, a weight or a stage: this contract holds no role, and no contract reads it.
 /// - R12 A forecast counts once for each key, model, market and round, and only if it was seen in time.
+/// - R14 A key has one forecast for each model and round. It is public before the outcome, so anybody can have it counted.
 ///
 /// Trusts: the skill ledger with outcomes and medians; a member's word for what a model forecast. The chain cannot run
 /// the model: that is why records are kept by key.
-contract ShadowLedger is IShadowLedger, EIP712 {
+contract ShadowLedger is IShadowLedger, ICommittingShadowLedger, EIP712 {
     using BitMaps for BitMaps.BitMap;
 
-    /// @notice Knows outcomes, witnesses and the committee's medians.
+    /// @notice Knows outcomes and the committee's medians.
     ISkillLedger public immutable ledger;
     /// @notice Says which models are in shadow.
     IModelRegistry public immutable registry;
     ICommittee private immutable _committee;
     IRiskOracle private immutable _oracle;
+    uint256 private immutable _roundLength;
 
     mapping(bytes32 modelHash => mapping(address signer => ShadowRecord)) private _records;
     /// @dev Rounds counted.
     mapping(bytes32 run => BitMaps.BitMap) private _counted;
+
+    mapping(bytes32 modelHash => mapping(address signer => mapping(uint64 round => bytes32)))
+        public
+        override commitmentOf;
+    uint64 public override newestRound;
 
     constructor(ISkillLedger newLedger, IModelRegistry newRegistry) EIP712("Breakwater ShadowLedger", "1") {
         if (address(newLedger) == address(0) || address(newRegistry) == address(0)) {
@@ -48,6 +56,21 @@ contract ShadowLedger is IShadowLedger, EIP712 {
         registry = newRegistry;
         _committee = newLedger.committee();
         _oracle = newLedger.oracle();
+        _roundLength = _oracle.roundLength().toSeconds();
+    }
+
+    function commit(ShadowObservation calldata observation, bytes32 r, bytes32 vs) external override {
+        // Check:
+        (address signer, , bytes32 digest) = _findSigner(observation, r, vs);
+        uint256 latest = observation.observedAt + _roundLength / 2;
+        if (block.timestamp > latest) revert CommittedTooLate(block.timestamp, latest);
+
+        // Effect: the first stands.
+        uint64 round = observation.round;
+        if (commitmentOf[observation.modelHash][signer][round] != 0) return;
+        commitmentOf[observation.modelHash][signer][round] = digest;
+        if (round > newestRound) newestRound = round;
+        emit ShadowCommitted(round, observation, r, vs);
     }
 
     function account(ShadowObservation calldata observation, uint256 market, bytes32 r, bytes32 vs) external override {
@@ -96,21 +119,19 @@ contract ShadowLedger is IShadowLedger, EIP712 {
             );
     }
 
-    /// @dev C2, R12: of a model in shadow, by a member's key, seen in time, and a forecast at all.
+    /// @dev C2, R12: of a model in shadow, by a member's key, committed, and a forecast at all.
     function _verify(
         ShadowObservation calldata observation,
         uint256 market,
         bytes32 r,
         bytes32 vs
     ) private view returns (address signer, MarketId marketId, uint256 score) {
-        if (!registry.isShadow(observation.modelHash)) {
-            revert ModelNotInShadow(observation.modelHash);
+        uint8 member;
+        bytes32 digest;
+        (signer, member, digest) = _findSigner(observation, r, vs);
+        if (commitmentOf[observation.modelHash][signer][observation.round] != digest) {
+            revert NotCommitted(signer, observation.round);
         }
-        bytes32 signedDigest = observationDigest(observation);
-        (signer, , ) = ECDSA.tryRecover(signedDigest, r, vs);
-        (bool found, uint8 member) = _committee.indexOf(signer);
-        if (!found) revert NotAMember(signer);
-        _checkWitness(keccak256(abi.encode(signedDigest)), observation.observedAt);
 
         MarketId[] memory ids = _oracle.marketsAt(observation.marketsDigest);
         if (market >= ids.length) revert MarketOutOfRange(market, ids.length);
@@ -120,10 +141,20 @@ contract ShadowLedger is IShadowLedger, EIP712 {
         if (score == ScoreVector.ABSTAIN) revert Abstained(marketId, observation.round);
     }
 
-    function _checkWitness(bytes32 batchHash, uint64 observedAt) private view {
-        uint256 seenAt = ledger.witnessedAt(batchHash);
-        uint256 latest = observedAt + _oracle.maxAge().toSeconds();
-        if (seenAt == 0 || seenAt > latest) revert NotWitnessed(batchHash, seenAt, latest);
+    /// @dev Reverts unless the model is in shadow, and the signer is a member.
+    function _findSigner(
+        ShadowObservation calldata observation,
+        bytes32 r,
+        bytes32 vs
+    ) private view returns (address signer, uint8 member, bytes32 digest) {
+        if (!registry.isShadow(observation.modelHash)) revert ModelNotInShadow(observation.modelHash);
+
+        digest = observationDigest(observation);
+        (signer, , ) = ECDSA.tryRecover(digest, r, vs);
+
+        bool found;
+        (found, member) = _committee.indexOf(signer);
+        if (!found) revert NotAMember(signer);
     }
 
     function _outcomeOf(

@@ -2,8 +2,11 @@
 pragma solidity 0.8.37;
 
 import {ICommittee} from "./interfaces/ICommittee.sol";
+import {ICommittingLedger} from "./interfaces/ICommittingLedger.sol";
+import {IForecastRecord} from "./interfaces/IForecastRecord.sol";
 import {IRiskOracle} from "./interfaces/IRiskOracle.sol";
 import {ISkillLedger} from "./interfaces/ISkillLedger.sol";
+import {Commitments} from "./libraries/ledger/Commitments.sol";
 import {ObservationBatch} from "./libraries/ledger/ObservationBatch.sol";
 import {SkillTally} from "./libraries/ledger/SkillTally.sol";
 import {WeightRule} from "./libraries/ledger/WeightRule.sol";
@@ -16,9 +19,10 @@ import {Seat} from "./types/Seat.sol";
 /// @title SkillLedger
 /// @notice Whether events came, what each member lost by its forecasts of them, and the weights that follow.
 ///
-/// Time model: an observation is witnessed within the oracle's `maxAge`, its event settled after its horizon, its loss
-/// counted within one epoch length of the horizon's end, its weight effect taken when the epoch closes. All by block
-/// timestamps. No weight moves inside an epoch, nor in the first half of a round, while its report is on the way.
+/// Time model: a forecast is committed by the oracle's report, or here within half a round. Its event is settled after its
+/// horizon, its loss counted within one epoch length of the horizon's end, its weight effect taken when the epoch closes.
+/// All by block timestamps.
+/// No weight moves inside an epoch, nor in the first half of a round, while its report is on the way.
 ///
 /// Guarantees
 /// - R12 An outcome follows from every round that the feed had in the window (`FeedWalk`); a member's loss from the
@@ -26,11 +30,14 @@ import {Seat} from "./types/Seat.sol";
 ///   No weight exceeds one third (`WeightRule`).
 /// - R2 An observation counts for the chain, oracle, committee and market set under which it was signed, and none else.
 /// - R11 Of two observations of one member for one market and round at most one counts.
+/// - R14 A member has one forecast a round, which is public before the outcome. A round counts for all members that have
+///   one, or for none, and counting it takes nothing that only they know.
 ///
 /// Trusts: the reference feeds with what happened; a quorum with what a round was. Nobody with a role: there is none,
 /// and every parameter is the constructor's. Whoever settles and counts may choose which rounds to leave out; anyone
 /// may bring them, for one epoch length.
-contract SkillLedger is ISkillLedger {
+contract SkillLedger is ISkillLedger, ICommittingLedger {
+    using Commitments for Commitments.Book;
     using FeedWalk for FeedWalk.Walk;
     using ObservationBatch for ObservationBatch.Terms;
     using SkillTally for SkillTally.Book;
@@ -43,7 +50,8 @@ contract SkillLedger is ISkillLedger {
     Duration public immutable epochLength;
     /// @dev The oracle's, for good there too.
     uint256 private immutable _roundLength;
-    uint256 private immutable _maxAge;
+    /// @dev The oracle, or zero if it keeps no forecasts.
+    IForecastRecord private immutable _record;
 
     WeightRule.Policy private _policy;
     Epoch private _epoch;
@@ -51,6 +59,7 @@ contract SkillLedger is ISkillLedger {
     SkillTally.Book private _book;
 
     mapping(bytes32 batchHash => uint40) public override witnessedAt;
+    Commitments.Book private _commitments;
 
     /// @param newGapLimit 1 hour to 7 days: a little above the slowest heartbeat of the feeds.
     /// @param newEpochLength 1 to 90 days.
@@ -72,7 +81,8 @@ contract SkillLedger is ISkillLedger {
         gapLimit = newGapLimit;
         epochLength = newEpochLength;
         _roundLength = newOracle.roundLength().toSeconds();
-        _maxAge = newOracle.maxAge().toSeconds();
+        (bool keepsForecasts, ) = address(newOracle).staticcall(abi.encodeCall(IForecastRecord.forecastsOf, (0)));
+        _record = IForecastRecord(keepsForecasts ? address(newOracle) : address(0));
         _policy = newPolicy;
         _beginTerm(newCommittee.configuredVersion());
     }
@@ -82,6 +92,24 @@ contract SkillLedger is ISkillLedger {
         if (witnessedAt[batchHash] != 0) return;
         witnessedAt[batchHash] = uint40(block.timestamp);
         emit Witnessed(batchHash, uint40(block.timestamp));
+    }
+
+    function commit(
+        IRiskOracle.Report calldata report,
+        bytes32 committeeDigest,
+        bytes32 marketsDigest
+    ) external override {
+        // Check:
+        _checkRound(report);
+        uint256 latest = report.observedAt + _roundLength / 2;
+        if (block.timestamp > latest) revert CommittedTooLate(block.timestamp, latest);
+
+        uint256 markets = oracle.marketsAt(marketsDigest).length;
+        ObservationBatch.Terms memory terms = ObservationBatch.Terms(committeeDigest, marketsDigest, markets);
+        terms.verify(report, committee, oracle.domainSeparator());
+
+        // Effect:
+        _commitments.add(report, terms.configDigest(), Commitments.reportedIn(_record, report.round));
     }
 
     function settle(
@@ -178,6 +206,12 @@ contract SkillLedger is ISkillLedger {
         return _book.rounds[configuredVersion][marketId][round];
     }
 
+    function committedMembers(bytes32 configDigest, uint64 observedAt) external view override returns (uint32) {
+        Commitments.Reported memory reported = Commitments.reportedIn(_record, uint64(observedAt / _roundLength));
+
+        return reported.members | _commitments.rounds[configDigest][observedAt].members;
+    }
+
     function standingOf(address signer) external view override returns (Standing memory) {
         return _book.standings[signer];
     }
@@ -189,7 +223,7 @@ contract SkillLedger is ISkillLedger {
         emit TermBegun(index, version);
     }
 
-    /// @dev R2, R12: of a round of this term, by seats of the present configuration, seen in time.
+    /// @dev R2, R12, R14: of a round of this term, by seats of the present configuration, as they were committed.
     function _verify(
         IRiskOracle.Report calldata report,
         Epoch memory current,
@@ -198,23 +232,21 @@ contract SkillLedger is ISkillLedger {
         uint256 markets
     ) private view returns (SkillTally.Batch memory batch) {
         _checkTerm(report, current);
-        ObservationBatch.Terms memory terms = ObservationBatch.Terms({
-            domain: oracle.domainSeparator(),
-            committeeDigest: committeeDigest,
-            marketsDigest: marketsDigest,
-            markets: markets
-        });
-        (bytes32 batchHash, uint8 faults, Seat[] memory seats) = terms.verify(report, committee);
-        uint256 seenAt = witnessedAt[batchHash];
-        uint256 latest = report.observedAt + _maxAge;
-        if (seenAt == 0 || seenAt > latest) revert NotWitnessed(batchHash, seenAt, latest);
+        ObservationBatch.Terms memory terms = ObservationBatch.Terms(committeeDigest, marketsDigest, markets);
+        (uint8 faults, Seat[] memory seats) = terms.seat(report, committee);
+        _commitments.requireAll(report, terms.configDigest(), Commitments.reportedIn(_record, report.round));
+
         batch = SkillTally.open(report, seats, faults, _pin(marketsDigest, report.observedAt));
         _book.load(batch, current.index);
     }
 
-    function _checkTerm(IRiskOracle.Report calldata report, Epoch memory current) private view {
+    function _checkRound(IRiskOracle.Report calldata report) private view {
         uint64 expected = uint64(report.observedAt / _roundLength);
         if (report.round != expected) revert WrongRound(report.round, expected);
+    }
+
+    function _checkTerm(IRiskOracle.Report calldata report, Epoch memory current) private view {
+        _checkRound(report);
         uint32 version = committee.configuredVersion();
         if (version != current.configuredVersion) revert TermOutdated(current.configuredVersion, version);
         if (report.observedAt < current.termStartedAt) {

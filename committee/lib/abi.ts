@@ -54,6 +54,16 @@ export const ledgerAbi = new Abi([
   "function witnessedAt(bytes32 batchHash) view returns (uint40)",
 ]);
 
+export const commitAbi = new Abi([
+  "event ForecastsCommitted(uint64 indexed round, bytes32 configDigest, uint64 observedAt, uint32 members, bytes scores)",
+  "function commit((uint64 round, uint64 observedAt, uint64 blockNumber, bytes32 blockHash, uint64 marketMask, (uint8 member, bytes32 snapshotRoot, bytes32 explanationRoot, bytes scores, bytes32 r, bytes32 vs)[] observations) report, bytes32 committeeDigest, bytes32 marketsDigest)",
+  "function committedMembers(bytes32 configDigest, uint64 observedAt) view returns (uint32)",
+]);
+
+export const forecastsAbi = new Abi([
+  "function forecastsOf(uint64 round) view returns (uint32 members, bytes28 hash)",
+]);
+
 export const sampleAbi = new Abi([
   "function draw(uint64 round, uint80 feedRoundId) returns (uint64 drawn)",
   "function drawnRound(uint64 round) view returns (uint64)",
@@ -77,7 +87,11 @@ export const historyAbi = new Abi([
 
 export const shadowAbi = new Abi([
   "event ShadowAccounted(bytes32 indexed modelHash, address indexed signer, bytes32 indexed marketId, uint64 round, uint16 scoreBps, uint16 medianBps, uint8 outcome)",
+  "event ShadowCommitted(uint64 indexed round, (bytes32 marketsDigest, uint64 round, uint64 observedAt, bytes32 snapshotRoot, bytes32 modelHash, bytes scores) observation, bytes32 r, bytes32 vs)",
   "function account((bytes32 marketsDigest, uint64 round, uint64 observedAt, bytes32 snapshotRoot, bytes32 modelHash, bytes scores) observation, uint256 market, bytes32 r, bytes32 vs)",
+  "function commit((bytes32 marketsDigest, uint64 round, uint64 observedAt, bytes32 snapshotRoot, bytes32 modelHash, bytes scores) observation, bytes32 r, bytes32 vs)",
+  "function commitmentOf(bytes32 modelHash, address signer, uint64 round) view returns (bytes32)",
+  "function newestRound() view returns (uint64)",
   "function recordOf(bytes32 modelHash, address signer) view returns ((uint32 events, uint64 loss, uint64 committeeLoss))",
   "function registry() view returns (address)",
 ]);
@@ -336,6 +350,8 @@ export const revertsAbi = new Abi([
   "error BatchTooLong(uint256 length, uint256 max)",
   "error BlockNotPast(uint64 blockNumber, uint256 current)",
   "error ClassNotFinal(uint256 proposalId, uint48 closesAt)",
+  "error CommittedTooLate(uint256 current, uint256 latest)",
+  "error CountedAlready(bytes32 marketId, uint64 round)",
   "error EmergencyBudgetSpent(bytes32 marketId, uint8 budget)",
   "error EmptyBatch()",
   "error EpochNotOver(uint256 current, uint256 end)",
@@ -357,6 +373,7 @@ export const revertsAbi = new Abi([
   "error MembersNotAscending(uint8 previous, uint8 member)",
   "error MembersSuspended(uint256 suspendedNamed)",
   "error NoSeedFeed()",
+  "error NotAllCommitted(uint256 brought, uint256 committed)",
   "error NotBonded(uint256 member, address signer)",
   "error NotEnoughGas(uint256 left, uint256 needed)",
   "error NotHealthier(uint256 healthAfter, uint256 healthBefore)",
@@ -371,6 +388,7 @@ export const revertsAbi = new Abi([
   "error ObservedInFuture(uint64 observedAt, uint256 latest)",
   "error OrderExpired(uint64 validUntil, uint256 timestamp)",
   "error OrderValidTooLong(uint64 validUntil, uint256 latest)",
+  "error OtherForecasts(uint256 members)",
   "error OtherObservation(bytes32 marketId, uint64 round)",
   "error OutsideScoreWindow(uint256 proposalId, uint48 timepoint, uint48 opensAt, uint48 closesAt)",
   "error PauseRefused(bytes4 setter, address market, bytes answer)",

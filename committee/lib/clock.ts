@@ -39,6 +39,10 @@ export async function sleepUnlessAborted(clock: Clock, ms: number, signal: Abort
 /** An error costs more to make than the wait that it ends, so those that nobody reads are made once. */
 const FINISHED = new DOMException("The action has ended.", "AbortError");
 
+/** Whether a signal has fired for another reason than a deadline. */
+export const isCalledOff = (signal: AbortSignal): boolean =>
+  signal.aborted && (signal.reason as Error | undefined)?.name !== "TimeoutError";
+
 /** Runs an action under a signal that also fires after `ms` milliseconds. */
 export async function withDeadline<T>(
   clock: Clock,

@@ -3,6 +3,7 @@ import { DEFAULT_FEE_CAP } from "../chain/fee-cap.ts";
 import { readFees } from "../chain/fees.ts";
 import type { Fees } from "../chain/fees.ts";
 import type { Rpc } from "../chain/rpc.ts";
+import { isCalledOff } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Metrics } from "../lib/metrics.ts";
@@ -13,7 +14,7 @@ export type GasAccount = { readonly address: Hex; readonly chainId: number } & (
   | {
       readonly balance: string;
       readonly roundsLeft: number;
-      /** Why its past payments could not be read, so that `roundsLeft` rests on the estimate alone. */
+      /** Why its newest payments could not be read, so that `roundsLeft` rests on the earlier ones and the estimate. */
       readonly unmeasured?: string;
     }
   /** It has a balance if only the price of gas is unknown. */
@@ -30,9 +31,9 @@ export interface Payer {
   readonly readRoundCost?: (signal: AbortSignal) => Promise<Cost>;
 }
 
-/** Gas of a round's report and of its record on the ledger, as `npm run bench -- report` and `-- ledger` measure them. */
+/** Gas of a round's report, as `npm run bench -- report` measures it. A deployment of 0.8.0 takes about 15,000 more for its ledger. */
 export const gasOfRound = (quorum: number, markets: number): bigint =>
-  BigInt(96_500 + 9_000 * quorum + 9_800 * markets);
+  BigInt(77_500 + 9_700 * quorum + 9_900 * markets);
 
 /** Reads how many rounds an account pays for, and shows that in the metrics. A round costs `roundGas`, or more if it really has. */
 export async function readGasAccount(
@@ -48,8 +49,8 @@ export async function readGasAccount(
     readRoundCost?.(signal),
   ]);
 
-  // Past payments may use up the time, and what has come by then still counts.
-  if (wei.status === "rejected" || fees.status === "rejected") signal.throwIfAborted();
+  // What has not come by a deadline is unread, and the rest still counts.
+  if (isCalledOff(signal)) signal.throwIfAborted();
   metrics.clear("breakwater_gas_balance", labels);
   metrics.clear("breakwater_gas_rounds_left", labels);
   if (wei.status === "rejected") return { address, chainId, unread: messageOf(wei.reason) };
@@ -62,11 +63,8 @@ export async function readGasAccount(
   const roundsLeft = countRounds(wei.value, fees.value, { largestGas, roundGas, cost });
   metrics.set("breakwater_gas_rounds_left", roundsLeft, labels);
 
-  return {
-    ...account,
-    roundsLeft,
-    ...(spent.status === "rejected" && { unmeasured: messageOf(spent.reason) }),
-  };
+  const unmeasured = spent.status === "rejected" ? messageOf(spent.reason) : cost?.unmeasured;
+  return { ...account, roundsLeft, ...(unmeasured !== undefined && { unmeasured }) };
 }
 
 interface Needs {

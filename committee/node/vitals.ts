@@ -1,3 +1,4 @@
+import { isCalledOff } from "../lib/clock.ts";
 import { messageOf } from "../lib/errors.ts";
 import { addressOfKey, RemoteKey } from "../lib/keys/keys.ts";
 import { Turns } from "../lib/turns.ts";
@@ -37,6 +38,8 @@ type JobPayer = Payer & { readonly lane: string; readonly roundGas: number };
 
 const LEAST_HOOK_GAS = 16_000;
 const EVERY_MS = 60_000;
+/** A reading that hangs must end as a failure before the next one calls it off. */
+const LONGEST_MS = 45_000;
 /** A keeper has closed an epoch within so many rounds of its end. */
 const EPOCH_GRACE_ROUNDS = 3n;
 
@@ -58,7 +61,7 @@ export class Vitals extends Turns {
       counter: "breakwater_keeping_failures_total",
       event: "vitals.failed",
       sentence: "Whether anybody keeps the ledger could not be read.",
-      longestMs: EVERY_MS,
+      longestMs: LONGEST_MS,
     });
     this.#deps = deps;
     const keys = [
@@ -92,10 +95,13 @@ export class Vitals extends Turns {
 
       const hasFailed = ledger.status === "rejected";
       // A newer reading has taken over, which says nothing about the ledger.
-      if (hasFailed && signal.aborted) throw ledger.reason;
+      if (hasFailed && isCalledOff(signal)) throw ledger.reason;
 
       this.#state = { ...this.#state, unreadLedger: hasFailed ? messageOf(ledger.reason) : undefined };
-      if (hasFailed) throw ledger.reason;
+      if (!hasFailed) return;
+
+      this.#deps.metrics.clear("breakwater_ledger_kept");
+      throw ledger.reason;
     });
   }
 
@@ -125,7 +131,7 @@ export class Vitals extends Turns {
       this.#expected = { digest: roster.configDigest, jobs: await estimateOwnGas(config, roster, at) };
       return this.#expected.jobs;
     } catch {
-      signal.throwIfAborted();
+      if (isCalledOff(signal)) signal.throwIfAborted();
       const reports = Number(gasOfRound(roster.quorum, roster.markets.length));
       return { reports, hooks: reports };
     }

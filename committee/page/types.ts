@@ -92,6 +92,8 @@ export interface HistoryState {
 }
 
 export interface CommitteeState {
+  /** The ledgers in which a member can choose its forecast after the outcome, as in those up to 0.8.0. Absent if there is none. */
+  readonly gameable?: readonly ("members" | "trial")[];
   readonly members: number;
   /** Members that a report needs. */
   readonly needed: number;

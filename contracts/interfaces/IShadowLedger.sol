@@ -33,7 +33,7 @@ interface IShadowLedger {
     /// @notice `signer` is zero where the signature itself is malformed.
     error NotAMember(address signer);
     error MarketOutOfRange(uint256 market, uint256 markets);
-    /// @notice Nobody recorded the forecast before it was known how it would turn out.
+    /// @notice Up to 0.8.0: nobody recorded the forecast before it was known how it would turn out.
     error NotWitnessed(bytes32 batchHash, uint256 witnessedAt, uint256 latest);
     error NotSettled(MarketId marketId, uint64 observedAt, ISkillLedger.Outcome outcome);
     /// @notice The ledger has no median of this market, round, time and set to stand beside.
@@ -53,8 +53,8 @@ interface IShadowLedger {
         ISkillLedger.Outcome outcome
     );
 
-    /// @notice Counts one forecast, witnessed in time as a batch of one (`ISkillLedger.witness`), on one market of a
-    /// round that the ledger has counted. Anyone may.
+    /// @notice Counts one committed forecast (`ICommittingShadowLedger`) on one market of a round that the ledger has
+    /// counted. Anyone may.
     /// @param market Index of the market in its set.
     function account(ShadowObservation calldata observation, uint256 market, bytes32 r, bytes32 vs) external;
 
@@ -62,6 +62,6 @@ interface IShadowLedger {
     /// own record of it and no other: compare several.
     function recordOf(bytes32 modelHash, address signer) external view returns (ShadowRecord memory);
 
-    /// @notice The EIP-712 digest that a key signs; `keccak256` of it is what to witness.
+    /// @notice The EIP-712 digest that a key signs. Up to 0.8.0, `keccak256` of it is what to witness.
     function observationDigest(ShadowObservation calldata observation) external view returns (bytes32);
 }

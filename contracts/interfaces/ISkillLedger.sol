@@ -89,7 +89,7 @@ interface ISkillLedger {
     error ObservedBeforeTerm(uint64 observedAt, uint256 termStartedAt);
     /// @notice Signed under a configuration in which the seat was another's, or had another model.
     error SeatChanged(uint8 member);
-    /// @notice Nobody recorded these observations before it was known how they would turn out.
+    /// @notice Up to 0.8.0: nobody recorded these observations before it was known how they would turn out.
     error NotWitnessed(bytes32 batchHash, uint256 witnessedAt, uint256 latest);
     error NotSettled(MarketId marketId, uint64 observedAt, Outcome outcome);
     error AccountedTooLate(MarketId marketId, uint256 latest, uint256 current);
@@ -139,9 +139,8 @@ interface ISkillLedger {
     /// @param baseSixteenths How much of the base weights had to be mixed in for every bound to hold.
     event EpochClosed(uint16 indexed epoch, uint24 rounds, uint256 baseSixteenths, uint16[] weights);
 
-    /// @notice Records that these observations exist now. Anyone may; whoever sends a report does so beside it, and a
-    /// member that a report leaves out does so for itself. A signature bears no date: without this a member could wait
-    /// for the outcome and then sign what came.
+    /// @notice Records that these observations exist now. Anyone may. Ledgers up to 0.8.0 count what was witnessed in time.
+    /// Later ones count only commitments (`ICommittingLedger`), because one member can have several forecasts witnessed.
     /// @param batchHash keccak256 of the EIP-712 digests of the observations, one after the other, members ascending.
     function witness(bytes32 batchHash) external;
 
@@ -159,11 +158,10 @@ interface ISkillLedger {
         uint256 maxRounds
     ) external returns (Outcome outcome);
 
-    /// @notice Counts witnessed observations on settled markets. Anyone may. The first batch of a market's round
-    /// brings at least 2f + 1 members, by the present f: what no quorum observed is no round. Members counted before
-    /// are passed over.
-    /// @param report As in a report, whole or with other observations of the same header; `marketMask` names the
-    /// markets to count.
+    /// @notice Counts a round's committed forecasts on settled markets. Anyone may. They are of at least 2f + 1 members, by
+    /// the present f: what no quorum observed is no round. Members counted before are passed over.
+    /// @param report The round, its time, and every committed member with its scores. `marketMask` names the markets to
+    /// count. Only ledgers up to 0.8.0 read the other fields, and take any witnessed batch.
     /// @param committeeDigest The committee under which they were signed.
     /// @param marketsDigest The market set under which they were signed.
     function account(IRiskOracle.Report calldata report, bytes32 committeeDigest, bytes32 marketsDigest) external;

@@ -1,18 +1,19 @@
-import { id } from "ethers";
 import { network } from "hardhat";
-import { aCountedRound, aWitnessedRound, deployLedger, passWindow } from "../fixtures/deployLedger.ts";
+import { aReport, mineNextRound } from "../fixtures/aReport.ts";
+import { aCountedRound, commitIn, deployLedger, passWindow, writeHours } from "../fixtures/deployLedger.ts";
 import { gasOf } from "./gas-of.ts";
 
 /** Whole-transaction gas of one round of seven members: a feed that speaks every hour, windows of 24 hours. */
 interface LedgerGasFigures {
-  readonly witness: number;
+  /** Of a member whom the report has left out. */
+  readonly commit: number;
   /** Of one market. */
   readonly settle: number;
   /** A share of `settle`: 26 rounds are read for one market. */
   readonly settlePerFeedRound: number;
   /** Of all markets at once. */
   readonly account: number;
-  /** Witness, settle and account, divided by members and markets. */
+  /** Settle and account, divided by members and markets. */
   readonly perMemberEvent: number;
   readonly closeEpoch: number;
 }
@@ -27,9 +28,15 @@ async function gasWith(markets: number): Promise<LedgerGasFigures> {
   const entry = (member: number, market: number) => ({ scoreBps: 100 + ((member * 37 + market * 61) % 97) });
   await aCountedRound(ethers, suite, { entry });
   await aCountedRound(ethers, suite, { entry });
-  const round = await aWitnessedRound(ethers, suite, { entry });
-  const { report, committeeDigest, marketsDigest, startRoundId } = round;
-  const witness = await gasOf(ledger.witness(id("another batch, for its gas")));
+  await mineNextRound(ethers, suite);
+  const report = await aReport(ethers, suite, { members: [...keys.keys()], entry });
+  const { observations } = report;
+  await suite.oracle.submit({ ...report, observations: observations.slice(1) });
+  const commit = await gasOf(commitIn(suite, { ...report, observations: observations.slice(0, 1) }));
+  const committeeDigest = await suite.committee.digest();
+  const marketsDigest = await suite.oracle.marketsDigest();
+  const startRoundId = await writeHours(suite, report.observedAt);
+  const round = { report, committeeDigest, marketsDigest, startRoundId };
   await passWindow(ethers, round);
   let settled = 0;
   for (const marketId of marketIds) {
@@ -40,11 +47,11 @@ async function gasWith(markets: number): Promise<LedgerGasFigures> {
   const closableAt = (Number(report.round) + 24 * 8) * 3_600 + 1_800;
   await ethers.provider.send("evm_setNextBlockTimestamp", [closableAt]);
   return {
-    witness,
+    commit,
     settle: Math.round(settled / markets),
     settlePerFeedRound: Math.round(settled / markets / FEED_ROUNDS),
     account,
-    perMemberEvent: Math.round((witness + settled + account) / keys.length / markets),
+    perMemberEvent: Math.round((settled + account) / keys.length / markets),
     closeEpoch: await gasOf(ledger.closeEpoch()),
   };
 }

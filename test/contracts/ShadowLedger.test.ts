@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Signature, TypedDataEncoder, ZeroAddress, ZeroHash, id, keccak256 } from "ethers";
+import { Signature, TypedDataEncoder, ZeroAddress, ZeroHash, id } from "ethers";
 import type { BaseWallet } from "ethers";
 import { network } from "hardhat";
 import { memberKey, SCHEMA_HASH } from "../fixtures/deployOracle.ts";
@@ -58,7 +58,7 @@ function forecastOf(round: WitnessedRound, scores: string, modelHash = MODEL) {
 
 type Forecast = ReturnType<typeof forecastOf>;
 
-/** A round that was observed, and a shadow forecast of it that was witnessed at once. */
+/** A round that was observed, and a shadow forecast of it to which member 0 was committed at once. */
 async function aForecast(
   suite: ShadowSuite,
   options: RoundOptions & { readonly scores?: string; readonly modelHash?: string } = {},
@@ -66,8 +66,13 @@ async function aForecast(
   const { scores = "0x1388", modelHash, ...roundOptions } = options;
   const round = await aWitnessedRound(ethers, suite, roundOptions);
   const forecast = forecastOf(round, scores, modelHash);
-  await suite.ledger.witness(keccak256(await digestOf(suite, forecast)));
+  if (modelHash === undefined) await commit(suite, forecast);
   return { round, forecast };
+}
+
+async function commit(suite: ShadowSuite, forecast: Forecast, key: BaseWallet = memberKey(0)) {
+  const { r, yParityAndS } = Signature.from(key.signingKey.sign(await digestOf(suite, forecast)));
+  return suite.shadow.commit(forecast, r, yParityAndS);
 }
 
 async function count(suite: ShadowSuite, round: WitnessedRound): Promise<void> {
@@ -127,6 +132,7 @@ describe("ShadowLedger", () => {
   it("C2 keeps what each key says of a model apart", async () => {
     const suite = await load();
     const { round, forecast } = await aForecast(suite);
+    await commit(suite, forecast, memberKey(1));
     await count(suite, round);
     await account(suite, forecast, memberKey(0));
     await account(suite, forecast, memberKey(1));
@@ -180,43 +186,50 @@ describe("ShadowLedger", () => {
       .withArgs(ZeroAddress);
   });
 
-  it("R12 reverts with NotWitnessed for a forecast that nobody saw in time", async () => {
+  it("R14 keeps a key's first commitment, and reverts with NotCommitted for any other forecast", async () => {
     const suite = await load();
     const { round, forecast } = await aForecast(suite);
+    const other = { ...forecast, scores: "0x0000" };
+    await expect(commit(suite, other)).not.to.emit(suite.shadow, "ShadowCommitted");
     await count(suite, round);
-    const knowing = { ...forecast, scores: "0x0000" };
-    const hash = keccak256(await digestOf(suite, knowing));
-    await expect(account(suite, knowing))
-      .to.be.revertedWithCustomError(suite.shadow, "NotWitnessed")
-      .withArgs(hash, 0, round.report.observedAt + 7_200n);
-    await suite.ledger.witness(hash);
-    await expect(account(suite, knowing))
-      .to.be.revertedWithCustomError(suite.shadow, "NotWitnessed")
-      .withArgs(hash, await suite.ledger.witnessedAt(hash), round.report.observedAt + 7_200n);
+
+    for (const [brought, key] of [
+      [other, memberKey(0)],
+      [forecast, memberKey(1)],
+    ] as const)
+      await expect(account(suite, brought, key))
+        .to.be.revertedWithCustomError(suite.shadow, "NotCommitted")
+        .withArgs(key.address, round.report.round);
+    expect(await suite.shadow.newestRound()).to.equal(round.report.round);
   });
 
-  it("R12 takes a forecast that was seen in the last second of maxAge", async () => {
+  it("R14 takes a commitment for half a round, and then reverts with CommittedTooLate", async () => {
     const suite = await load();
     const round = await aWitnessedRound(ethers, suite);
     const forecast = forecastOf(round, "0x1388");
-    await networkHelpers.time.setNextBlockTimestamp(round.report.observedAt + 7_200n);
-    await suite.ledger.witness(keccak256(await digestOf(suite, forecast)));
-    await count(suite, round);
-    await expect(account(suite, forecast)).to.emit(suite.shadow, "ShadowAccounted");
+    const latest = round.report.observedAt + 1_800n;
+
+    await networkHelpers.time.setNextBlockTimestamp(latest);
+    await expect(commit(suite, forecast)).to.emit(suite.shadow, "ShadowCommitted");
+
+    await networkHelpers.time.setNextBlockTimestamp(latest + 1n);
+    await expect(commit(suite, forecast, memberKey(1)))
+      .to.be.revertedWithCustomError(suite.shadow, "CommittedTooLate")
+      .withArgs(latest + 1n, latest);
   });
 
   it("reverts for a market that the set has not, a vector of another length, and an abstention", async () => {
     const suite = await load();
     const { round, forecast } = await aForecast(suite, { scores: "0x3fff" });
     const longer = { ...forecast, scores: "0x00010001" };
-    await suite.ledger.witness(keccak256(await digestOf(suite, longer)));
+    await commit(suite, longer, memberKey(1));
     await count(suite, round);
     await expect(account(suite, forecast, memberKey(0), 1))
       .to.be.revertedWithCustomError(suite.shadow, "MarketOutOfRange")
       .withArgs(1, 1);
-    await expect(account(suite, longer))
+    await expect(account(suite, longer, memberKey(1)))
       .to.be.revertedWithCustomError(suite.shadow, "WrongScoresLength")
-      .withArgs(0, 4, 2);
+      .withArgs(1, 4, 2);
     await expect(account(suite, forecast))
       .to.be.revertedWithCustomError(suite.shadow, "Abstained")
       .withArgs(suite.marketIds[0], round.report.round);
@@ -240,10 +253,10 @@ describe("ShadowLedger", () => {
     const { round, forecast } = await aForecast(suite);
     const { report, marketsDigest, startRoundId } = round;
     const later = { ...forecast, observedAt: report.observedAt + 1n };
-    await suite.ledger.witness(keccak256(await digestOf(suite, later)));
+    await commit(suite, later, memberKey(1));
     await count(suite, round);
     await suite.ledger.settle(marketsDigest, suite.marketIds[0]!, later.observedAt, startRoundId, 100);
-    await expect(account(suite, later))
+    await expect(account(suite, later, memberKey(1)))
       .to.be.revertedWithCustomError(suite.shadow, "NoMedian")
       .withArgs(suite.marketIds[0], report.round);
   });

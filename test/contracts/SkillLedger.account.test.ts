@@ -12,7 +12,7 @@ import {
   aCountedRound,
   aFallOf,
   aWitnessedRound,
-  batchHashOf,
+  commitIn,
   deployLedger,
   passWindow,
   settleRound,
@@ -28,7 +28,7 @@ const deployPair = () => deployLedger(ethers, { markets: 2 });
 const load = () => networkHelpers.loadFixture(deploy);
 
 const ABSTAIN = 0x3fff;
-const MAX_AGE = 7_200n;
+const HALF_A_ROUND = 1_800n;
 
 const account = (suite: LedgerSuite, round: WitnessedRound, report: Report = round.report) =>
   suite.ledger.account(report, round.committeeDigest, round.marketsDigest);
@@ -50,6 +50,28 @@ const only = (report: Report, members: readonly number[]): Report => ({
   ...report,
   observations: report.observations.filter(({ member }) => members.includes(member)),
 });
+
+/** A settled round that all have observed. The report has members 0 to 4, and these are committed after it. */
+async function aRoundWithLatecomers(
+  suite: LedgerSuite,
+  late: readonly number[],
+  options: RoundOptions = {},
+): Promise<WitnessedRound> {
+  await mineNextRound(ethers, suite);
+  const report = await aReport(ethers, suite, { ...options, members: [...suite.keys.keys()] });
+  await suite.oracle.submit(only(report, [0, 1, 2, 3, 4]));
+  await commitIn(suite, only(report, late));
+
+  const round = {
+    report,
+    committeeDigest: await suite.committee.digest(),
+    marketsDigest: await suite.oracle.marketsDigest(),
+    startRoundId: await writeHours(suite, report.observedAt),
+  };
+  await passWindow(ethers, round);
+  await settleRound(suite, round);
+  return round;
+}
 
 describe("SkillLedger constructor", () => {
   it("reverts with ZeroSource without a committee or an oracle", async () => {
@@ -111,6 +133,64 @@ describe("SkillLedger.witness", () => {
   });
 });
 
+describe("SkillLedger.commit", () => {
+  async function aSignedRound(options: RoundOptions = {}) {
+    const suite = await load();
+    await mineNextRound(ethers, suite);
+    const report = await aReport(ethers, suite, { members: [...suite.keys.keys()], ...options });
+    const configDigest = await suite.oracle.configDigest();
+
+    return { ...suite, suite, report, configDigest };
+  }
+
+  it("R14 reverts with InvalidSignature for a forecast in another's name", async () => {
+    const { suite, ledger, report } = await aSignedRound({ members: [6], signAs: () => 0 });
+
+    await expect(commitIn(suite, report))
+      .to.be.revertedWithCustomError(ledger, "InvalidSignature")
+      .withArgs(6, suite.keys[0]!.address, suite.keys[6]!.address);
+  });
+
+  it("R2 reverts with WrongRound for a round that is not observedAt's", async () => {
+    const { suite, ledger, report } = await aSignedRound();
+
+    await expect(commitIn(suite, { ...report, round: report.round + 1n }))
+      .to.be.revertedWithCustomError(ledger, "WrongRound")
+      .withArgs(report.round + 1n, report.round);
+  });
+
+  it("R14 takes a forecast for half a round, and then reverts with CommittedTooLate", async () => {
+    const { suite, ledger, report } = await aSignedRound();
+    const latest = report.observedAt + HALF_A_ROUND;
+
+    await networkHelpers.time.setNextBlockTimestamp(latest);
+    await expect(commitIn(suite, only(report, [5]))).to.emit(ledger, "ForecastsCommitted");
+
+    await networkHelpers.time.setNextBlockTimestamp(latest + 1n);
+    await expect(commitIn(suite, only(report, [6])))
+      .to.be.revertedWithCustomError(ledger, "CommittedTooLate")
+      .withArgs(latest + 1n, latest);
+  });
+
+  it("R14 publishes the members that have no commitment yet, and passes over the others", async () => {
+    const { suite, ledger, oracle, report, configDigest } = await aSignedRound({
+      entry: (member) => ({ scoreBps: member }),
+    });
+    const { round, observedAt } = report;
+
+    await expect(oracle.submit(only(report, [0, 1, 2, 3, 4])))
+      .to.emit(oracle, "ForecastsCommitted")
+      .withArgs(round, configDigest, observedAt, 0x1f, "0x00000001000200030004");
+    await commitIn(suite, only(report, [5]));
+    await expect(commitIn(suite, report))
+      .to.emit(ledger, "ForecastsCommitted")
+      .withArgs(round, configDigest, observedAt, 0x40, "0x0006");
+
+    await expect(commitIn(suite, report)).not.to.emit(ledger, "ForecastsCommitted");
+    expect(await ledger.committedMembers(configDigest, observedAt)).to.equal(0x7f);
+  });
+});
+
 describe("SkillLedger.account", () => {
   describe("refuses", () => {
     it("a mask that names no market or one that the set has not, with MarketMaskOutOfRange", async () => {
@@ -153,18 +233,17 @@ describe("SkillLedger.account", () => {
         .withArgs(ZeroHash);
     });
 
-    it("R2 a signature over other scores or under another digest, with InvalidSignature", async () => {
+    it("R2 R14 other scores than were committed, or those of another digest, with OtherForecasts", async () => {
       const suite = await load();
       const round = await aSettledRound(suite);
       const [first, ...others] = round.report.observations;
       const changed = { ...round.report, observations: [{ ...first!, scores: "0x0001" }, ...others] };
-      await expect(account(suite, round, changed)).to.be.revertedWithCustomError(
-        suite.ledger,
-        "InvalidSignature",
-      );
+      await expect(account(suite, round, changed))
+        .to.be.revertedWithCustomError(suite.ledger, "OtherForecasts")
+        .withArgs(0x7f);
       await suite.committee.suspend(6);
       const later = { ...round, committeeDigest: await suite.committee.digest() };
-      await expect(account(suite, later)).to.be.revertedWithCustomError(suite.ledger, "InvalidSignature");
+      await expect(account(suite, later)).to.be.revertedWithCustomError(suite.ledger, "OtherForecasts");
     });
 
     it("R2 a vector of another length or with an entry out of range", async () => {
@@ -190,36 +269,27 @@ describe("SkillLedger.account", () => {
         .withArgs(0, 2, 4);
     });
 
-    it("R12 observations that nobody witnessed, or only after maxAge, with NotWitnessed", async () => {
+    it("R14 a batch that lacks a committed member or has another, with NotAllCommitted", async () => {
       const suite = await load();
-      const round = await aSettledRound(suite);
-      const some = only(round.report, [0, 1, 2, 3, 4]);
-      const hash = await batchHashOf(ethers, suite, some);
-      const latest = round.report.observedAt + MAX_AGE;
-      await expect(account(suite, round, some))
-        .to.be.revertedWithCustomError(suite.ledger, "NotWitnessed")
-        .withArgs(hash, 0, latest);
-      await suite.ledger.witness(hash);
-      await expect(account(suite, round, some))
-        .to.be.revertedWithCustomError(suite.ledger, "NotWitnessed")
-        .withArgs(hash, await suite.ledger.witnessedAt(hash), latest);
+      const round = await aRoundWithLatecomers(suite, [5]);
+      for (const [members, brought] of [
+        [[0, 1, 2, 3, 4], 0x1f],
+        [[0, 1, 2, 3, 4, 5, 6], 0x7f],
+      ] as const)
+        await expect(account(suite, round, only(round.report, members)))
+          .to.be.revertedWithCustomError(suite.ledger, "NotAllCommitted")
+          .withArgs(brought, 0x3f);
     });
 
-    it("R12 takes a witness in the last second of maxAge", async () => {
+    it("R14 other scores than a member has committed in the ledger, with OtherForecasts", async () => {
       const suite = await load();
-      await mineNextRound(ethers, suite);
-      const report = await aReport(ethers, suite);
-      await networkHelpers.time.setNextBlockTimestamp(report.observedAt + MAX_AGE);
-      await suite.ledger.witness(await batchHashOf(ethers, suite, report));
-      const round = {
-        report,
-        committeeDigest: await suite.committee.digest(),
-        marketsDigest: await suite.oracle.marketsDigest(),
-        startRoundId: await writeHours(suite, report.observedAt),
-      };
-      await passWindow(ethers, round);
-      await settleRound(suite, round);
-      await expect(account(suite, round)).to.emit(suite.ledger, "RoundAccounted");
+      const round = await aRoundWithLatecomers(suite, [5, 6]);
+      const observations = round.report.observations.map((one) =>
+        one.member === 5 ? { ...one, scores: "0x0001" } : one,
+      );
+      await expect(account(suite, round, { ...round.report, observations }))
+        .to.be.revertedWithCustomError(suite.ledger, "OtherForecasts")
+        .withArgs(1 << 5);
     });
 
     it("R12 a market that is not settled, or void, with NotSettled", async () => {
@@ -252,7 +322,10 @@ describe("SkillLedger.account", () => {
 
     it("R12 a first batch below the quorum, with TooFewObservations", async () => {
       const suite = await load();
-      const round = await aSettledRound(suite, { members: [0, 1, 2, 3] });
+      const round = await aSettledRound(suite, {
+        members: [0, 1, 2, 3],
+        committeeDigest: await suite.committee.digest(),
+      });
       await expect(account(suite, round))
         .to.be.revertedWithCustomError(suite.ledger, "TooFewObservations")
         .withArgs(suite.marketIds[0], 4, 5);
@@ -260,12 +333,12 @@ describe("SkillLedger.account", () => {
 
     it("R11 a second observation of one round: the same members at another time are OtherObservation", async () => {
       const suite = await load();
-      const round = await aWitnessedRound(ethers, suite);
+      const round = await aWitnessedRound(ethers, suite, { committeeDigest: await suite.committee.digest() });
       await networkHelpers.mine();
       const twice = await aReport(ethers, suite, { members: [0, 1, 2, 3, 4, 5, 6] });
       expect(twice.round).to.equal(round.report.round);
       expect(twice.observedAt).not.to.equal(round.report.observedAt);
-      await suite.ledger.witness(await batchHashOf(ethers, suite, twice));
+      await commitIn(suite, twice);
       const other = { ...round, report: twice };
       await passWindow(ethers, round);
       await networkHelpers.time.increase(60);
@@ -306,8 +379,8 @@ describe("SkillLedger.account", () => {
       const [first, second, ...others] = suite.memberInputs;
       await suite.committee.configure([second!, first!, ...others], 2, 2, 1);
       await suite.ledger.closeEpoch();
-      const round = await aWitnessedRound(ethers, suite);
-      await expect(account(suite, { ...round, committeeDigest: old }))
+      const report = await aReport(ethers, suite);
+      await expect(suite.ledger.account(report, old, await suite.oracle.marketsDigest()))
         .to.be.revertedWithCustomError(suite.ledger, "SeatChanged")
         .withArgs(0);
     });
@@ -319,8 +392,8 @@ describe("SkillLedger.account", () => {
       const modelHash = others.find((member) => member.modelHash !== first!.modelHash)!.modelHash;
       await suite.committee.configure([{ ...first!, modelHash }, ...others], 2, 2, 1);
       await suite.ledger.closeEpoch();
-      const round = await aWitnessedRound(ethers, suite);
-      await expect(account(suite, { ...round, committeeDigest: old }))
+      const report = await aReport(ethers, suite);
+      await expect(suite.ledger.account(report, old, await suite.oracle.marketsDigest()))
         .to.be.revertedWithCustomError(suite.ledger, "SeatChanged")
         .withArgs(0);
     });
@@ -386,7 +459,10 @@ describe("SkillLedger.account", () => {
     it("R12 no median and no regret where all but one abstain", async () => {
       const suite = await load();
       const silent = Array.from({ length: 6 }, () => "abstain" as const);
-      const round = await aCountedRound(ethers, suite, { entry: saying([10_00, ...silent]) });
+      const round = await aCountedRound(ethers, suite, {
+        entry: saying([10_00, ...silent]),
+        committeeDigest: await suite.committee.digest(),
+      });
       expect(await tallyOf(suite, 0)).to.deep.equal([1n, 1n, 1_000_000n, 0n]);
       const { configuredVersion } = await suite.ledger.epoch();
       const attendance = await suite.ledger.attendanceOf(
@@ -397,34 +473,14 @@ describe("SkillLedger.account", () => {
       expect(attendance.medianBps).to.equal(ABSTAIN);
     });
 
-    it("R12 members that a report left out, brought in a batch of their own, against everyone so far", async () => {
+    it("R14 members that a report left out like all others, and without a signature", async () => {
       const suite = await load();
-      const round = await aWitnessedRound(ethers, suite, { entry: saying([0, 0, 0, 0, 0, 0, 10_00]) });
-      const report = only(round.report, [0, 1, 2, 3, 4]);
-      const rest = only(round.report, [5, 6]);
-      for (const batch of [report, rest]) await suite.ledger.witness(await batchHashOf(ethers, suite, batch));
-      await passWindow(ethers, round);
-      await settleRound(suite, round);
-      await account(suite, round, report);
-      await account(suite, round, rest);
+      const round = await aRoundWithLatecomers(suite, [5, 6], { entry: saying([0, 0, 0, 0, 0, 0, 10_00]) });
+      const observations = round.report.observations.map((one) => ({ ...one, r: ZeroHash, vs: ZeroHash }));
+      await account(suite, round, { ...round.report, observations });
       expect(await tallyOf(suite, 6)).to.deep.equal([1n, 1n, 1_000_000n, -1_000_000n]);
-      expect(await tallyOf(suite, 5)).to.deep.equal([1n, 1n, 0n, 166_666n]);
-      expect(await tallyOf(suite, 0)).to.deep.equal([1n, 1n, 0n, 0n]);
+      for (const member of [0, 5]) expect(await tallyOf(suite, member)).to.deep.equal([1n, 1n, 0n, 166_666n]);
       expect((await suite.ledger.epoch()).rounds).to.equal(1n);
-    });
-
-    it("R11 a member once, though two batches bring it", async () => {
-      const suite = await load();
-      const round = await aWitnessedRound(ethers, suite);
-      const some = only(round.report, [0, 1, 2, 3, 4]);
-      await suite.ledger.witness(await batchHashOf(ethers, suite, some));
-      await passWindow(ethers, round);
-      await settleRound(suite, round);
-      await account(suite, round, some);
-      await account(suite, round);
-      for (const member of [0, 4, 5, 6]) {
-        expect((await tallyOf(suite, member))[0]).to.equal(1n);
-      }
     });
 
     it("R12 several markets at once, those that the mask names", async () => {

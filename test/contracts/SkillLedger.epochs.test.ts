@@ -6,8 +6,6 @@ import {
   DAY,
   aCountedRound,
   aFallOf,
-  aWitnessedRound,
-  batchHashOf,
   deployLedger,
   passWindow,
   settleRound,
@@ -78,7 +76,7 @@ describe("SkillLedger.closeEpoch", () => {
     const startedAt = await newTerm(suite, 0n);
     const report = await aReport(ethers, suite);
     expect(report.observedAt).to.equal(startedAt);
-    await suite.ledger.witness(await batchHashOf(ethers, suite, report));
+    await suite.oracle.submit(report);
     const [committeeDigest, marketsDigest] = [
       await suite.committee.digest(),
       await suite.oracle.marketsDigest(),
@@ -177,32 +175,14 @@ describe("SkillLedger.closeEpoch", () => {
     expect(missed).to.deep.equal([0n, 0n, 0n, 0n, 0n, 1n, 1n]);
   });
 
-  it("R12 leaves a miss noted where a member is brought to the round only in the next epoch", async () => {
+  it("R12 notes a miss of each member that has no commitment in a counted round", async () => {
     const suite = await load();
-    const missed = async () =>
-      Promise.all(suite.keys.map(async ({ address }) => (await suite.ledger.standingOf(address)).missed));
-    const round = await aWitnessedRound(ethers, suite);
-    const { report, committeeDigest, marketsDigest } = round;
-    const [begun, late] = [
-      [1, 2, 3, 4, 5],
-      [0, 6],
-    ].map((members) => ({
-      ...report,
-      observations: report.observations.filter(({ member }) => members.includes(member)),
-    }));
-    for (const batch of [begun!, late!]) await suite.ledger.witness(await batchHashOf(ethers, suite, batch));
-    await passWindow(ethers, round);
-    await settleRound(suite, round);
-    await suite.ledger.account(begun!, committeeDigest, marketsDigest);
+    await aCountedRound(ethers, suite, { members: [1, 2, 3, 4, 5] });
     await endEpoch(suite);
     await suite.ledger.closeEpoch();
-    expect(await missed()).to.deep.equal([1n, 0n, 0n, 0n, 0n, 0n, 1n]);
-    await suite.ledger.account(late!, committeeDigest, marketsDigest);
-    const { attended, epochAttended } = await suite.ledger.standingOf(suite.keys[0]!.address);
-    expect([attended, epochAttended, (await suite.ledger.epoch()).rounds]).to.deep.equal([1n, 1n, 0n]);
-    await endEpoch(suite);
-    await suite.ledger.closeEpoch();
-    expect(await missed()).to.deep.equal([1n, 0n, 0n, 0n, 0n, 0n, 1n]);
+
+    const standings = await Promise.all(suite.keys.map(({ address }) => suite.ledger.standingOf(address)));
+    expect(standings.map(({ missed }) => missed)).to.deep.equal([1n, 0n, 0n, 0n, 0n, 0n, 1n]);
   });
 
   it("R12 starts anew at any time where the DAO configured anew; records stay", async () => {

@@ -1,13 +1,7 @@
 import { expect } from "chai";
 import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import type { Entry } from "../fixtures/anObservation.ts";
-import {
-  aWitnessedRound,
-  batchHashOf,
-  deployLedger,
-  passWindow,
-  settleRound,
-} from "../fixtures/deployLedger.ts";
+import { aWitnessedRound, deployLedger, passWindow, settleRound } from "../fixtures/deployLedger.ts";
 import type { LedgerSuite, WitnessedRound } from "../fixtures/deployLedger.ts";
 
 const { ethers, networkHelpers } = await anEstimatingChain();
@@ -34,9 +28,8 @@ async function aRoundUnder(
   const configDigest = await suite.oracle.configDigest();
   await suite.committee.configure([...suite.memberInputs], 2, 2, 1);
   await suite.ledger.closeEpoch();
-  const options = { members, entry, observation: { configDigest } };
-  const round = { ...(await aWitnessedRound(ethers, suite, options)), committeeDigest };
-  await suite.ledger.witness(await batchHashOf(ethers, suite, round.report, configDigest));
+  const options = { members, entry, committeeDigest, observation: { configDigest } };
+  const round = await aWitnessedRound(ethers, suite, options);
   await passWindow(ethers, round);
   await settleRound(suite, round);
   return round;

@@ -59,7 +59,6 @@ describe("A committee that keeps its own ledger", function () {
     const version = await chain.suite.committee.configuredVersion();
     return (await chain.ledger.attendanceOf(version, chain.marketIds[market]!, round)).members;
   };
-  const witnesses = () => chain.ledger.queryFilter(chain.ledger.filters.Witnessed());
 
   before(async () => {
     // The story has no day to wait for each outcome: the members take their forecasts of a day for those of two hours.
@@ -84,21 +83,14 @@ describe("A committee that keeps its own ledger", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("R12 has a round witnessed by one of the seven, in time", async () => {
+  it("R14 has a round's forecasts committed by its report, without another transaction", async () => {
     const round = await aRound();
-    // The nodes started within a round, which is the first.
-    await eventually("both rounds are witnessed", async () => (await witnesses()).length >= 2);
     await eventually("the keeper has finished", async () => (await mirrored()) === round);
-    const events = await witnesses();
-    expect(events.length, "not seven a round").to.be.below(2 * 7);
-    const [report] = await chain.oracle.queryFilter(chain.oracle.filters.ReportAccepted(round));
-    const transactions = await Promise.all(events.map((event) => event.getTransaction()));
-    const beside = transactions.findIndex(
-      ({ from, blockNumber }) => from === report!.args.submitter && blockNumber! > report!.blockNumber,
-    );
-    expect(beside, "one is of whoever sent the report").to.not.equal(-1);
-    const { witnessedAt } = events[beside]!.args;
-    expect(witnessedAt - round * 3_600n <= (await chain.oracle.maxAge())).to.equal(true);
+
+    const { ledger, oracle } = chain;
+    expect((await oracle.forecastsOf(round)).members).to.equal(0b1111111n);
+    expect(await ledger.queryFilter(ledger.filters.Witnessed())).to.deep.equal([]);
+    expect(await ledger.queryFilter(ledger.filters.ForecastsCommitted(round))).to.deep.equal([]);
   });
 
   it("carries the report to the mirror on another chain, and records it", async () => {
@@ -136,7 +128,7 @@ describe("A committee that keeps its own ledger", function () {
     await aRound([0.9]);
     await eventually("the missed round is counted", async () => (await attendance(missed)) === 0b1111110n);
     expect(await outcomeOf(missed, 0)).to.equal(OUTCOME.No);
-    // It came back while the next one lasted, signed it, and had its own observation witnessed.
+    // It came back while the next one lasted, signed it, and had its own observation committed.
     await eventually(
       "the late one too, with the keeper's",
       async () => (await attendance(late)) === 0b1111111n,

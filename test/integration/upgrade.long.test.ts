@@ -168,7 +168,7 @@ describe("A deployment and nodes of 0.6.0, upgraded as the changelog says", func
     }
   });
 
-  it("replaces what check calls faulty, and the ledger, and keeps the restrictions", async () => {
+  it("replaces what check calls faulty, and keeps the restrictions", async () => {
     const said = await today.check();
     const faulty = [...said.matchAll(/^FAULT (\w+)/gm)].map(([, id]) => id);
     expect(faulty).to.have.members([
@@ -177,13 +177,15 @@ describe("A deployment and nodes of 0.6.0, upgraded as the changelog says", func
       "AaveV3PauseAdapter",
       "TrailingCaps",
       "Deleverager",
+      "SkillLedger",
+      "ShadowLedger",
     ]);
 
     const readKept = (): string[] => ["RiskOracle", "MemberBonds", "Committee"].map(replacing.readAddress);
     const kept = readKept();
     const addresses = JSON.parse(`[${/add (.*) to the list "replaces"/.exec(said)![1]!}]`) as string[];
     today.edit((file) => {
-      file.replaces = [...addresses, replacing.readAddress("SkillLedger")];
+      file.replaces = addresses;
       Object.assign(file.ledger, { sampleRounds: 24, minEvents: 5 });
     });
 
@@ -203,7 +205,7 @@ describe("A deployment and nodes of 0.6.0, upgraded as the changelog says", func
       .and.not.contain("FAULT");
   });
 
-  it("has nodes that tighten, witness and freeze through the successors, though no operator did anything", async () => {
+  it("has nodes that tighten, commit forecasts and freeze through the successors, though no operator did anything", async () => {
     const guardian = await ethers.getContractAt("PauseGuardian", replacing.readAddress("PauseGuardian"));
     const steward = await ethers.getContractAt(
       "CollateralSteward",
@@ -217,8 +219,8 @@ describe("A deployment and nodes of 0.6.0, upgraded as the changelog says", func
     expect(await steward.queryFilter(steward.filters.Tightened())).not.to.deep.equal([]);
     // Nodes take turns of 12 seconds for this, so the three hours may be over first.
     await mineUntil(
-      "a witness",
-      async () => (await ledger.queryFilter(ledger.filters.Witnessed())).length > 0,
+      "a commitment",
+      async () => (await ledger.queryFilter(ledger.filters.ForecastsCommitted())).length > 0,
     );
 
     const { marketId } = replacing.readRecord().markets["WBTC"]!;

@@ -9,18 +9,15 @@ import {signCompact, typedHash} from "./signObservation.sol";
 abstract contract CaseForge is SkillWorld {
     /// @param salt What everyone forecasts follows from it.
     /// @param members Bit i: member i of the roster is in it.
-    /// @param seenAt When it was witnessed; zero if never.
     struct Case {
         uint256 salt;
         uint64 observedAt;
-        uint40 seenAt;
         uint32 roster;
         uint32 listing;
         uint32 members;
     }
 
     enum Flaw {
-        AnothersKey,
         OtherScores,
         OneLeftOut,
         OtherRound,
@@ -71,23 +68,11 @@ abstract contract CaseForge is SkillWorld {
         }
     }
 
-    /// @dev What a witness records.
-    function _hashOf(Case memory its) internal view returns (bytes32) {
-        IRiskOracle.Report memory report = _reportOf(its, 1);
-        bytes memory digests;
-        for (uint256 i = 0; i < report.observations.length; ++i) {
-            digests = bytes.concat(digests, _digestOf(its, report, i));
-        }
-        return keccak256(digests);
-    }
-
     /// @dev The one thing that is wrong with a report which was signed well.
-    function _spoil(Case memory its, IRiskOracle.Report memory report, Flaw flaw, uint256 seed) internal view {
+    function _spoil(IRiskOracle.Report memory report, Flaw flaw, uint256 seed) internal pure {
         IRiskOracle.SignedObservation[] memory observations = report.observations;
         uint256 victim = seed % observations.length;
-        if (flaw == Flaw.AnothersKey) {
-            (observations[victim].r, observations[victim].vs) = signCompact(KEYS + 1, _digestOf(its, report, victim));
-        } else if (flaw == Flaw.OtherScores) {
+        if (flaw == Flaw.OtherScores) {
             observations[victim].scores = abi.encodePacked(uint16(1), ~uint16(bytes2(observations[victim].scores)));
         } else if (flaw == Flaw.OneLeftOut) {
             report.observations = new IRiskOracle.SignedObservation[](observations.length - 1);

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {ICommittingShadowLedger} from "../../contracts/interfaces/ICommittingShadowLedger.sol";
 import {IShadowLedger} from "../../contracts/interfaces/IShadowLedger.sol";
 import {ISkillLedger} from "../../contracts/interfaces/ISkillLedger.sol";
 import {vm} from "../mocks/Vm.sol";
 import {ShadowWorld} from "./ShadowWorld.sol";
 import {signCompact} from "./signObservation.sol";
 
-/// @notice Everything that can be done to a shadow ledger, in any order: forecasts witnessed in time, late or never,
+/// @notice Everything that can be done to a shadow ledger, in any order: forecasts committed in time, late or never,
 /// brought early, again, by strangers, of other models, spoilt; while models are activated and seats change hands.
 abstract contract ShadowHandler is ShadowWorld {
     struct Forecast {
         uint8 key;
         uint32 model;
         uint64 observedAt;
-        uint40 seenAt;
         uint16[MARKETS] entries;
     }
 
@@ -33,6 +33,8 @@ abstract contract ShadowHandler is ShadowWorld {
     mapping(uint256 what => uint256) public broken;
     Forecast[] private _forecasts;
     mapping(bytes32 window => Turn) private _turns;
+    /// @dev The digest of a key's first forecast for a model and round.
+    mapping(bytes32 run => bytes32) private _committed;
 
     modifier called() {
         ++calls;
@@ -50,10 +52,10 @@ abstract contract ShadowHandler is ShadowWorld {
         _forecasts.push(_fresh(seed));
     }
 
-    /// @notice What is late, or has been seen, is seen again: the first witness stands.
-    function witness(uint248 seed) external called {
+    /// @notice R14: what is late, or has a commitment, is committed again. The first stands.
+    function commit(uint248 seed) external called {
         if (_forecasts.length == 0) return;
-        _witness(_forecasts[seed % _forecasts.length]);
+        _commit(_forecasts[seed % _forecasts.length]);
     }
 
     function pass(uint248 seed) external called {
@@ -76,13 +78,15 @@ abstract contract ShadowHandler is ShadowWorld {
     /// @notice The same from the forecast to its count, with nothing in its way; then again, and spoilt.
     function accountWhole(uint248 seed) external called {
         uint256 market = (seed >> 16) % MARKETS;
-        Forecast memory its = _fresh(seed);
-        (its.key, its.seenAt) = (uint8(_keyAt(seed % SEATS)), 0);
+        // A key has one forecast a round, so this one needs a round of its own.
+        vm.warp(block.timestamp + ROUND);
+        Forecast memory its = _fresh(seed - (seed % 3));
+        its.key = uint8(_keyAt(seed % SEATS));
         (its.model, its.observedAt) = (uint32(models.length - 1), uint64(block.timestamp));
         if (its.entries[market] & ABSTAIN == ABSTAIN) its.entries[market] = 50_00;
         _forecasts.push(its);
         Forecast storage kept = _forecasts[_forecasts.length - 1];
-        _witness(kept);
+        _commit(kept);
         // Odd, and with a bit that keeps the median from abstaining: see `_turnOut`.
         _turnOut(kept, market, ISkillLedger.Outcome(2 + ((seed >> 24) % 2)), (seed >> 32) | 0x101);
         _spoil(kept, market, seed >> 64);
@@ -122,14 +126,18 @@ abstract contract ShadowHandler is ShadowWorld {
             // A flag comes along.
             if ((random >> 40) % 4 == 0) its.entries[i] |= 1 << 14;
         }
-        if (seed % 3 == 0) return its;
-        its.seenAt = uint40(block.timestamp);
-        _sources.witness(_batchOf(_observationOf(its)));
+        if (seed % 3 != 0) _commit(its);
     }
 
-    function _witness(Forecast storage its) private {
-        _sources.witness(_batchOf(_observationOf(its)));
-        if (its.seenAt == 0) its.seenAt = uint40(block.timestamp);
+    function _commit(Forecast memory its) private {
+        IShadowLedger.ShadowObservation memory observation = _observationOf(its);
+        bytes32 digest = shadow.observationDigest(observation);
+        (bytes32 r, bytes32 vs) = signCompact(its.key, digest);
+        bool isInTime = block.timestamp <= its.observedAt + ROUND / 2;
+
+        (bool done, ) = address(shadow).call(abi.encodeCall(ICommittingShadowLedger.commit, (observation, r, vs)));
+        if (done != (isInTime && _sits(its.key) && registry.isShadow(models[its.model]))) ++broken[RECORDS];
+        if (done && _committed[_runOf(its)] == 0) _committed[_runOf(its)] = digest;
     }
 
     function _turnOut(Forecast memory its, uint256 market, ISkillLedger.Outcome outcome, uint256 seed) private {
@@ -182,7 +190,7 @@ abstract contract ShadowHandler is ShadowWorld {
 
     function _isDue(Forecast storage its, uint256 market) private view returns (bool) {
         if (market >= MARKETS || !_sits(its.key) || !registry.isShadow(models[its.model])) return false;
-        if (its.seenAt == 0 || its.seenAt > its.observedAt + MAX_AGE) return false;
+        if (_committed[_runOf(its)] != shadow.observationDigest(_observationOf(its))) return false;
         if (its.entries[market] & ABSTAIN == ABSTAIN) return false;
         Turn storage turn = _turnOf(its, market);
         bool settled = turn.outcome == ISkillLedger.Outcome.No || turn.outcome == ISkillLedger.Outcome.Yes;
@@ -207,8 +215,8 @@ abstract contract ShadowHandler is ShadowWorld {
             });
     }
 
-    function _batchOf(IShadowLedger.ShadowObservation memory observation) private view returns (bytes32) {
-        return keccak256(abi.encode(shadow.observationDigest(observation)));
+    function _runOf(Forecast memory its) private pure returns (bytes32) {
+        return keccak256(abi.encode(its.key, its.model, _roundOf(its)));
     }
 
     function _roundOf(Forecast memory its) private pure returns (uint64) {

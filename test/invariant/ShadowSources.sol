@@ -10,12 +10,11 @@ import {MarketId} from "../../contracts/types/MarketId.sol";
 /// invariant of its own.
 contract ShadowSources {
     ICommittee public immutable committee;
-    Duration public immutable maxAge;
+    Duration public immutable roundLength;
     address private immutable _teller;
 
     uint32 private _configuredVersion = 1;
     mapping(bytes32 marketsDigest => MarketId[]) private _markets;
-    mapping(bytes32 batch => uint40) public witnessedAt;
     mapping(bytes32 window => ISkillLedger.Outcome) private _outcomes;
     mapping(bytes32 tally => ISkillLedger.Attendance) private _attendances;
 
@@ -26,8 +25,8 @@ contract ShadowSources {
         _;
     }
 
-    constructor(ICommittee newCommittee, Duration newMaxAge) {
-        (committee, maxAge, _teller) = (newCommittee, newMaxAge, msg.sender);
+    constructor(ICommittee newCommittee, Duration newRoundLength) {
+        (committee, roundLength, _teller) = (newCommittee, newRoundLength, msg.sender);
     }
 
     function oracle() external view returns (address) {
@@ -36,10 +35,6 @@ contract ShadowSources {
 
     function list(bytes32 marketsDigest, MarketId[] calldata ids) external told {
         _markets[marketsDigest] = ids;
-    }
-
-    function witness(bytes32 batch) external told {
-        if (witnessedAt[batch] == 0) witnessedAt[batch] = uint40(block.timestamp);
     }
 
     function turnOut(bytes32 digest, MarketId id, uint64 observedAt, ISkillLedger.Outcome outcome) external told {

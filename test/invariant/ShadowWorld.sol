@@ -23,7 +23,7 @@ abstract contract ShadowWorld {
     uint256 public constant KEYS = 6;
     uint256 internal constant SEATS = 4;
     uint256 internal constant MARKETS = 2;
-    uint256 internal constant MAX_AGE = 2 hours;
+    uint256 internal constant ROUND = 1 hours;
     uint16 internal constant ABSTAIN = 0x3FFF;
     bytes32 internal constant LISTED = keccak256("markets");
 
@@ -49,7 +49,7 @@ abstract contract ShadowWorld {
         _shadowModel();
         registry.activate(models[0]);
         _seat(0);
-        _sources = new ShadowSources(committee, Duration.wrap(uint32(MAX_AGE)));
+        _sources = new ShadowSources(committee, Duration.wrap(uint32(ROUND)));
         MarketId[] memory ids = new MarketId[](MARKETS);
         for (uint256 i = 0; i < MARKETS; ++i) ids[i] = _idOf(i);
         _sources.list(LISTED, ids);

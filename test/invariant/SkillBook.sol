@@ -37,6 +37,35 @@ abstract contract SkillBook is CaseForge {
     mapping(bytes32 tally => Tally) internal _tallies;
     mapping(uint256 key => Record) internal _records;
     ISkillLedger.Epoch internal _epoch;
+    /// @dev Each member's first forecast in the ledger, by what it was observed of.
+    mapping(bytes32 observed => mapping(uint256 member => bytes32)) private _forecasts;
+
+    /// @dev R14: a member's first forecast stands.
+    function _noteCommitted(Case memory its) internal {
+        for (uint256 i = 0; its.members >> i != 0; ++i) {
+            if ((its.members >> i) & 1 == 1 && _forecastsOf(its)[i] == 0) _forecastsOf(its)[i] = _entriesOf(its, i);
+        }
+    }
+
+    /// @dev Whether the case has every committed forecast of its observation, and no other.
+    function _isCommitted(Case memory its) internal view returns (bool) {
+        for (uint256 i = 0; i < KEYS; ++i) {
+            bytes32 brought = (its.members >> i) & 1 == 1 ? _entriesOf(its, i) : bytes32(0);
+            if (_forecastsOf(its)[i] != brought) return false;
+        }
+        return true;
+    }
+
+    function _forecastsOf(Case memory its) private view returns (mapping(uint256 => bytes32) storage) {
+        return
+            _forecasts[
+                keccak256(abi.encode(_rosters[its.roster].digest, _listings[its.listing].digest, its.observedAt))
+            ];
+    }
+
+    function _entriesOf(Case memory its, uint256 member) private pure returns (bytes32) {
+        return keccak256(abi.encode(_entryOf(its.salt, member, 0), _entryOf(its.salt, member, 1)));
+    }
 
     function _windowOf(Case memory its, uint256 market) internal view returns (Window storage) {
         return _windows[keccak256(abi.encode(its.listing, market, its.observedAt))];
@@ -61,8 +90,8 @@ abstract contract SkillBook is CaseForge {
     /// @dev Whether the case must count on the markets named, all of them.
     function _countable(Case memory its, uint64 mask) internal view returns (bool isNew) {
         bool inTerm = _roster().version == _epoch.configuredVersion && its.observedAt >= _epoch.termStartedAt;
-        bool inTime = its.seenAt != 0 && its.seenAt <= its.observedAt + MAX_AGE;
-        if (!inTerm || !inTime || mask == 0 || mask & ~_judgeable(its) != 0 || !_sameSeats(its)) return false;
+        if (!inTerm || !_isCommitted(its) || mask == 0 || mask & ~_judgeable(its) != 0 || !_sameSeats(its))
+            return false;
         for (uint256 market = 0; market < FEEDS; ++market) {
             if ((mask >> market) & 1 == 0) continue;
             if (block.timestamp > _endOf(its, market) + EPOCH) return false;
@@ -136,7 +165,7 @@ abstract contract SkillBook is CaseForge {
     }
 
     /// @dev Signed under another roster counts where the same keys sat in the same seats, with the same models.
-    function _sameSeats(Case memory its) private view returns (bool) {
+    function _sameSeats(Case memory its) internal view returns (bool) {
         Chair[] storage now_ = _roster().chairs;
         Chair[] storage then_ = _rosters[its.roster].chairs;
         for (uint256 i = 0; its.members >> i != 0; ++i) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {ICommittingLedger} from "../../contracts/interfaces/ICommittingLedger.sol";
 import {IRiskOracle} from "../../contracts/interfaces/IRiskOracle.sol";
 import {ISkillLedger} from "../../contracts/interfaces/ISkillLedger.sol";
 import {WeightReference} from "./WeightReference.sol";
@@ -15,19 +16,22 @@ abstract contract SkillDesk is WeightReference {
     mapping(uint256 what => uint256) public broken;
     /// @notice Cases that were counted.
     uint256 public counted;
-    mapping(bytes32 batch => uint40) private _seenAt;
 
     constructor() {
         _epoch = ledger.epoch();
     }
 
-    /// @dev The first witness stands.
-    function _witness(Case memory its) internal {
-        bytes32 batch = _hashOf(its);
-        if (_seenAt[batch] == 0) _seenAt[batch] = uint40(block.timestamp);
-        its.seenAt = _seenAt[batch];
-        ledger.witness(batch);
-        if (ledger.witnessedAt(batch) != its.seenAt) ++broken[LOSSES];
+    function _commit(Case memory its) internal {
+        IRiskOracle.Report memory report = _reportOf(its, 0);
+        _sign(its, report);
+        bytes memory data = abi.encodeCall(
+            ICommittingLedger.commit,
+            (report, _rosters[its.roster].digest, _listings[its.listing].digest)
+        );
+
+        (bool done, ) = address(ledger).call(data);
+        if (done != (block.timestamp <= its.observedAt + ROUND / 2 && _sameSeats(its))) ++broken[LOSSES];
+        if (done) _noteCommitted(its);
     }
 
     function _settle(Case memory its, uint256 market, uint80 start, uint256 steps) internal {
@@ -107,7 +111,6 @@ abstract contract SkillDesk is WeightReference {
     /// @dev As few of a case's members as make a round.
     function _quorumOf(Case memory its) internal view returns (Case memory part) {
         part = abi.decode(abi.encode(its), (Case));
-        part.seenAt = 0;
         while (_count(part.members) > 2 * _rosters[its.roster].faults + 1) part.members &= part.members - 1;
     }
 }

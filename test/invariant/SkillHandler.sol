@@ -6,7 +6,7 @@ import {ISkillLedger} from "../../contracts/interfaces/ISkillLedger.sol";
 import {vm} from "../mocks/Vm.sol";
 import {SkillDesk} from "./SkillDesk.sol";
 
-/// @notice Everything that can be done to the ledger, in any order: observations are witnessed in time, late or never,
+/// @notice Everything that can be done to the ledger, in any order: observations are committed in time, late or never,
 /// windows settled from right and wrong rounds, whole or in pieces, cases brought in any order and again, epochs closed
 /// at any moment, while feeds turn and fall silent and the governor changes everything.
 abstract contract SkillHandler is SkillDesk {
@@ -18,13 +18,13 @@ abstract contract SkillHandler is SkillDesk {
         _;
     }
 
-    /// @notice Some members observe, under the present digests or under earlier ones, and mostly somebody witnesses it.
+    /// @notice Some members observe, under the present digests or under earlier ones, and mostly somebody commits them.
     function observe(uint248 seed) external called {
         Case memory its = _fresh(seed);
         if (seed % 4 == 0) its.roster = uint32((seed >> 8) % _rosters.length);
         if (seed % 8 == 1) its.listing = uint32((seed >> 8) % _listings.length);
         its.members = uint32(1 + ((seed >> 16) % (2 ** _rosters[its.roster].chairs.length - 1)));
-        if (seed % 3 != 0) _witness(its);
+        if (seed % 3 != 0) _commit(its);
         _cases.push(its);
     }
 
@@ -35,17 +35,13 @@ abstract contract SkillHandler is SkillDesk {
         its.members = uint32(1 + ((seed >> 8) % (2 ** _rosters[its.roster].chairs.length - 1)));
         if ((seed >> 40) % 4 == 0) ++its.salt;
         if ((seed >> 48) % 4 == 0) ++its.observedAt;
-        its.seenAt = 0;
-        _witness(its);
+        _commit(its);
         _cases.push(its);
     }
 
-    /// @notice The first witness stands.
-    function witness(uint248 seed) external called {
-        if (_cases.length == 0) return;
-        Case memory its = _cases[seed % _cases.length];
-        _witness(its);
-        _cases[seed % _cases.length] = its;
+    /// @notice R14: a member's first commitment stands.
+    function commit(uint248 seed) external called {
+        if (_cases.length > 0) _commit(_cases[seed % _cases.length]);
     }
 
     function pass(uint248 seed) external called {
@@ -78,13 +74,13 @@ abstract contract SkillHandler is SkillDesk {
         _account(its, mask);
     }
 
-    /// @notice First a quorum on one market, then everyone on all of them, those that were counted too.
+    /// @notice First a quorum alone, then everyone on one market, and then on all of them.
     function accountInPieces(uint248 seed) external called {
         Case memory its = _chosen(seed);
         Case memory first = _quorumOf(its);
-        _witness(first);
         uint64 mask = uint64(1 << ((seed >> 64) % FEEDS)) & _judgeable(its);
         if (mask != 0) _account(first, mask);
+        if (mask != 0) _account(its, mask);
         _account(its, _judgeable(its));
     }
 
@@ -96,9 +92,9 @@ abstract contract SkillHandler is SkillDesk {
             IRiskOracle.Report memory report = _reportOf(its, mask);
             _sign(its, report);
             Flaw flaw = Flaw((seed >> 64) % FLAWS);
-            _spoil(its, report, flaw, seed >> 72);
-            // The others may have been witnessed by themselves: then they are a case of their own.
-            bool stands = flaw == Flaw.OneLeftOut && ledger.witnessedAt(_hashOf(_withoutLast(its))) != 0;
+            _spoil(report, flaw, seed >> 72);
+            // The others may have been committed by themselves: then they are a case of their own.
+            bool stands = flaw == Flaw.OneLeftOut && _isCommitted(_withoutLast(its));
             if (!stands && _send(its, report)) ++broken[LOSSES];
         }
         _account(its, mask);
@@ -163,7 +159,7 @@ abstract contract SkillHandler is SkillDesk {
         return _verdictOf(_cases[index], market);
     }
 
-    /// @dev Mostly a new case of a quorum or more, witnessed and over, with whatever stands in its way out of it; now and
+    /// @dev Mostly a new case of a quorum or more, committed and over, with whatever stands in its way out of it; now and
     /// then any case there is, as it is.
     function _chosen(uint256 seed) private returns (Case memory its) {
         if (_cases.length > 0 && counted > 0 && seed % 4 == 0) return _cases[(seed >> 8) % _cases.length];
@@ -175,14 +171,14 @@ abstract contract SkillHandler is SkillDesk {
         // Now and then nobody sees it before it is known how it turned out.
         bool late = counted > 0 && (seed >> 4) % 6 == 0;
         if (!late) {
-            _witness(its);
-            _witness(_quorumOf(its));
+            _commit(_quorumOf(its));
+            _commit(its);
         }
         _cases.push(its);
         while (block.timestamp <= _endOf(its, FEEDS - 1) || _verdictOf(its, FEEDS - 1).isBehind) {
             _pass(seed = uint256(keccak256(abi.encode(seed))), 3);
         }
-        if (late) _witness(its);
+        if (late) _commit(its);
         for (uint256 market = 0; market < FEEDS; ++market) {
             _settle(its, market, _verdictOf(its, market).start, 1 + (seed % 3));
             _settle(its, market, _verdictOf(its, market).start, 100);

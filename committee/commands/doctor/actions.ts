@@ -33,7 +33,7 @@ interface VaultGas {
 export const TIGHTEN_GAS = 300_000n;
 export const RAISE_GAS = 2_000_000n;
 export const UPDATE_CAP_GAS = 400_000n;
-export const WITNESS_GAS = 100_000n;
+export const WITNESS_GAS = 200_000n;
 export const FIX_GAS = 250_000n;
 /** The ledger's dearest call: a settlement that walks through 100 rounds of a feed. */
 export const SETTLE_GAS = 1_400_000n;

@@ -128,7 +128,8 @@ async function assertKept(
       `no round of a past period was drawn for rating: set "ledger.keep" on one node, and check that the feed ${state.sample?.seedFeed ?? ""} has new prices`,
     unsettled > 0 &&
       `${unsettled} windows are over and not settled: set "ledger.keep" on one node, and give its account gas`,
-    witnesses < rounds &&
+    state.commits === undefined &&
+      witnesses < rounds &&
       `${rounds} rounds were reported in the last day and ${witnesses} batches witnessed: set "ledger.address" on every node`,
   ]);
   if (problems.length > 0) throw new Error(problems.join("; "));

@@ -121,7 +121,7 @@ export interface Tellings {
 
 /**
  * A provisional review only bridges the time until a proposal's first final one, and changes nothing that the final ones owe.
- * The first final alert is left out if it would only repeat the provisional ones.
+ * The first final review corrects the class that they have named, or goes on from them.
  */
 export function findNewsOfSearch(
   vote: Review,
@@ -135,8 +135,24 @@ export function findNewsOfSearch(
     return { news: sinceEarly.news, told, early: sinceEarly.news === null ? early : sinceEarly.told };
 
   const final = findNews(vote, told, block);
-  const isRepeat = told === undefined && sinceEarly.news === null && final.told.class === early?.class;
-  return { news: isRepeat ? null : final.news, told: final.told, early };
+  if (told !== undefined || early === undefined) return { ...final, early };
+
+  const news = final.told.class === early.class ? sinceEarly.news : correctClass(vote, early.class);
+  return { news, told: final.told, early };
+}
+
+function correctClass(vote: Review, named: RiskClass): News {
+  const riskClass = findClass(vote);
+  const hasRisen = isAtLeast(riskClass, named);
+  const end = hasEnded(vote) ? [describeEvent("proposal.ended", vote, undefined)] : [];
+  const lead = `From a part of the DAO's past, a proposal of ${vote.dao} seemed ${named}. From the whole, it is:`;
+
+  return {
+    event: hasEnded(vote) ? "proposal.ended" : hasRisen ? "proposal.rose" : "proposal.appeared",
+    text: describe(vote, [lead, ...end], riskClass),
+    class: riskClass,
+    isUrgent: riskClass !== "Low" && (!hasEnded(vote) || vote.state === "executed"),
+  };
 }
 
 /** Whether it is known that no gate applies to a proposal that is under way. */

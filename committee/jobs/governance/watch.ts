@@ -260,12 +260,15 @@ export class GovernorWatch {
     const key = identify(proposal);
     const isUntold = this.#isUntold(proposal);
     const before = isUntold ? undefined : this.#told.all.get(key);
+    const awaitsFinal = this.#deps.events.findDelay !== undefined;
+    // An alert that the webhook has dropped is repeated once, so that is left to a final review.
+    if (isUntold && awaitsFinal && vote.isProvisional === true) return;
+
     const early = isUntold ? undefined : this.#toldEarly.all.get(key);
     // A log that does not finish its search by itself may never give a final review.
-    const found =
-      this.#deps.events.findDelay === undefined
-        ? { ...findNews(vote, before, block), early }
-        : findNewsOfSearch(vote, { told: before, early }, block);
+    const found = awaitsFinal
+      ? findNewsOfSearch(vote, { told: before, early }, block)
+      : { ...findNews(vote, before, block), early };
 
     // The alert is stored first: a crash between these lines repeats it, and does not lose it.
     if (found.news !== null) this.#deps.tell(found.news, vote);

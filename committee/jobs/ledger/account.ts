@@ -2,6 +2,7 @@ import { reportTuple } from "../../consensus/oracle.ts";
 import { ledgerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { KeptRound } from "../../store/sqlite.ts";
+import { planShadowCalls, readCommitted, readCommittedBatch } from "./commitments.ts";
 import { isCountable, OUTCOME, readDueWindows } from "./ledger.ts";
 import type { MarketWindow, RoundWindows } from "./ledger.ts";
 import { findDrawTime, readRatedRound } from "./sample.ts";
@@ -13,8 +14,10 @@ import type { Batch } from "./witness.ts";
 
 /** A round with a window that is over, and what was witnessed of it. */
 export interface DueRound extends RoundWindows {
-  /** The quorum's batch first, then each observation outside of it that was witnessed alone. */
+  /** The quorum's batch first, then each observation outside of it that was witnessed alone; or all committed ones. */
   readonly batches: readonly Batch[];
+  /** Count the forecasts of models in shadow. */
+  readonly shadowCalls: readonly KeepingCall[];
 }
 
 /** How long a round without a witness is shown as one: a day. */
@@ -41,7 +44,8 @@ export async function closeRounds(look: Look) {
     const latest = kept.observedAt + state.maxAge;
     if (kept.members.length > 0) witnessed.push(kept);
     else if (head.timestamp > latest + SHOWN_SECONDS) close(kept);
-    else if (head.timestamp > latest) unwitnessed += 1;
+    // Where the report commits the forecasts, a round without one is no fault of the ledger's keeping.
+    else if (head.timestamp > latest && state.commits !== "by-report") unwitnessed += 1;
   }
 
   const drawn = await Promise.all(
@@ -59,9 +63,13 @@ export async function closeRounds(look: Look) {
 
   const due: DueRound[] = [];
   for (const round of await readDueWindows(rated, look)) {
-    const batches = await witnessedBatches(round.kept, look);
-    if (isFinished(round.windows, batches, look)) close(round.kept);
-    else due.push({ ...round, batches });
+    const batches = await findBatches(round, look);
+    const shadowCalls = await planShadowCalls(round, look);
+    const isUnread = batches.some(({ length }) => length === 0) && state.commits !== undefined;
+    if (isUnread) unwitnessed += 1;
+
+    if (isFinished(round.windows, batches, look) && !isUnread && shadowCalls.length === 0) close(round.kept);
+    else due.push({ ...round, batches, shadowCalls });
   }
   return { due, undrawn, unwitnessed };
 }
@@ -71,6 +79,14 @@ const hasTermBegun = ({ state }: Look): boolean => state.epoch.configuredVersion
 
 /** The round with the members of its witness, and kept so; as it is where none is found. */
 async function withWitness(kept: KeptRound, { deps, state, at }: Look): Promise<KeptRound> {
+  if (state.commits !== undefined) {
+    const members = await readCommitted(kept, deps.contracts.ledger, at);
+    if (members.length < state.quorum) return kept;
+
+    deps.store.keepRound({ ...kept, members });
+    return { ...kept, members };
+  }
+
   const likely = likelyBatches(batchOf(deps.store.observationsOf(kept.round), kept), state.quorum);
   const latest = kept.observedAt + state.maxAge;
   const [batch] = await witnessedOf(likely, latest, deps.contracts.ledger, at);
@@ -79,6 +95,18 @@ async function withWitness(kept: KeptRound, { deps, state, at }: Look): Promise<
   deps.store.keepRound(round);
   return round;
 }
+
+/** A committed batch is empty if its events were not found. They are read only while a window waits for it. */
+async function findBatches({ kept, windows }: RoundWindows, look: Look): Promise<readonly Batch[]> {
+  if (look.state.commits === undefined) return witnessedBatches(kept, look);
+
+  const isAwaited = windows.some(
+    (window) => isDecided(window) && isCountable(window, look) && window.counted === 0,
+  );
+  return isAwaited ? [await readCommittedBatch(kept, look)] : [];
+}
+
+const isDecided = ({ outcome }: MarketWindow): boolean => outcome === OUTCOME.No || outcome === OUTCOME.Yes;
 
 async function witnessedBatches(kept: KeptRound, { deps, state, at }: Look): Promise<readonly Batch[]> {
   const held = batchOf(deps.store.observationsOf(kept.round), kept);
@@ -115,9 +143,7 @@ export function accountCalls(due: readonly DueRound[], look: Look): readonly Kee
   const { state, deps } = look;
   if (!hasTermBegun(look)) return [];
   const isDue = (window: MarketWindow, batch: Batch): boolean =>
-    (window.outcome === OUTCOME.No || window.outcome === OUTCOME.Yes) &&
-    isCountable(window, look) &&
-    !isCounted(window, batch);
+    isDecided(window) && isCountable(window, look) && !isCounted(window, batch);
   return due
     .filter(({ kept }) => kept.observedAt >= state.epoch.termStartedAt)
     .flatMap(({ kept, windows, batches }) =>

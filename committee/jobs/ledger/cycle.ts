@@ -87,6 +87,7 @@ async function plan(
     ...(await suspendCalls(committee, members, at)),
     ...(await settleCalls(due, look)),
     ...accountCalls(due, look),
+    ...due.flatMap(({ shadowCalls }) => shadowCalls),
     ...closeEpochCall(state, head, newestRound(stored), ledger),
     ...(history === null ? [] : await recordCall(history, ids, stored, look)),
   ];

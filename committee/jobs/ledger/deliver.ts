@@ -18,7 +18,7 @@ interface Delivery {
 const OVERHEAD_GAS = 250_000n;
 /** What a call is refused with while its time has not come, or once another has made it. */
 const EARLY_OR_DONE =
-  /^(FeedBehindWindow|WindowNotOver|AlreadySettled|AlreadyDrawn|NothingToAccount|EpochNotOver|RoundUnderWay|MemberBonded|MemberSuspendedAlready|NothingToRecord)\(/;
+  /^(FeedBehindWindow|WindowNotOver|AlreadySettled|AlreadyDrawn|CountedAlready|NothingToAccount|EpochNotOver|RoundUnderWay|MemberBonded|MemberSuspendedAlready|NothingToRecord)\(/;
 
 /**
  * Makes the calls that the chain would accept, as many as one transaction may hold, in their order. Each is

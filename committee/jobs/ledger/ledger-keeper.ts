@@ -9,9 +9,10 @@ import type { NodeDeps } from "../../node/parts.ts";
 import type { RoundRecord } from "../rounds/round.ts";
 import { bondAdvice, readBond } from "./bonds.ts";
 import type { BondState } from "./bonds.ts";
+import { commitForecasts } from "./commitments.ts";
 import { keepLedger } from "./cycle.ts";
 import type { LedgerLag } from "./cycle.ts";
-import { readDigests } from "./ledger.ts";
+import { readCommitting, readDigests } from "./ledger.ts";
 import { relayReport } from "./mirror.ts";
 import type { MirrorState } from "./mirror.ts";
 import { isSameRound } from "./missed.ts";
@@ -118,7 +119,7 @@ export class LedgerKeeper extends Turns {
 
   async #witness(
     { round, observedAt, blockNumber, blockHash, outcome, txHash }: RoundRecord,
-    { configDigest, quorum, maxAge }: Roster,
+    { configDigest, quorum, maxAge, roundLength }: Roster,
     rank: number,
     signal: AbortSignal,
   ): Promise<void> {
@@ -134,7 +135,11 @@ export class LedgerKeeper extends Turns {
     }
     const waitMs = witnessWaitMs(rank, ledger.stageMs, txHash !== undefined);
     const { member } = this.#deps.config;
-    const result = await witnessRound({ kept, quorum, maxAge, member, waitMs }, ledger);
+    const commits = await readCommitting(ledger.contracts, pinnedAt(ledger, await ledger.rpc.head(signal)));
+    const result =
+      commits === null
+        ? await witnessRound({ kept, quorum, maxAge, member, waitMs }, ledger)
+        : await commitForecasts({ kept, quorum, roundLength, member, commits, waitMs }, ledger);
     ledger.log.info({ event: "round.witnessed", round: round.toString(), result }, "Witness seen to.");
   }
 
@@ -181,6 +186,6 @@ export function ledgerOf(deps: NodeDeps): Omit<KeepingDeps, "signal"> | null {
   const { ledger, chain } = deps.config;
   if (ledger === undefined) return null;
   const { address, history = null, historyMarkets, maxGas, maxFeedRounds } = ledger;
-  const contracts = { ...chain, ledger: address, history };
+  const contracts = { ...chain, ledger: address, history, shadow: ledger.shadow?.address };
   return { ...deps, contracts, maxGas: BigInt(maxGas), maxFeedRounds, historyMarkets };
 }

@@ -1,5 +1,5 @@
-import { AbiCoder, keccak256, toBeHex } from "ethers";
-import { committeeAbi, ledgerAbi, oracleAbi, sampleAbi } from "../../lib/abi.ts";
+import { AbiCoder, ZeroHash, keccak256, toBeHex } from "ethers";
+import { commitAbi, committeeAbi, forecastsAbi, ledgerAbi, oracleAbi, sampleAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
@@ -27,16 +27,18 @@ export async function readLedgerState(contracts: KeepingContracts, at: PinnedRea
   const ledger = ledgerAbi.at(contracts.ledger);
   const oracle = oracleAbi.at(contracts.oracle);
   const committee = committeeAbi.at(contracts.committee);
-  const [epoch, epochLength, gapLimit, roundLength, maxAge, version, quorum, sample] = await Promise.all([
-    readView(ledger.epoch(), at),
-    readView(ledger.epochLength(), at),
-    readView(ledger.gapLimit(), at),
-    readView(oracle.roundLength(), at),
-    readView(oracle.maxAge(), at),
-    readView(committee.configuredVersion(), at),
-    readView(committee.quorum(), at),
-    readSample(contracts.ledger, at),
-  ]);
+  const [epoch, epochLength, gapLimit, roundLength, maxAge, version, quorum, sample, commits] =
+    await Promise.all([
+      readView(ledger.epoch(), at),
+      readView(ledger.epochLength(), at),
+      readView(ledger.gapLimit(), at),
+      readView(oracle.roundLength(), at),
+      readView(oracle.maxAge(), at),
+      readView(committee.configuredVersion(), at),
+      readView(committee.quorum(), at),
+      readSample(contracts.ledger, at),
+      readCommitting(contracts, at),
+    ]);
   const { index, configuredVersion, startedAt, termStartedAt } = epoch;
   return {
     epoch: { index: Number(index), configuredVersion: Number(configuredVersion), startedAt, termStartedAt },
@@ -48,7 +50,25 @@ export async function readLedgerState(contracts: KeepingContracts, at: PinnedRea
     configuredVersion: Number(version),
     quorum: Number(quorum),
     ...(sample && { sample }),
+    ...(commits && { commits }),
   };
+}
+
+/**
+ * How forecasts are committed: by the oracle's report, or by a call of the ledger where the oracle is of 0.8.0. Null for a ledger of
+ * that release, which takes witnesses and can be gamed.
+ */
+export async function readCommitting(
+  { ledger, oracle }: Pick<KeepingContracts, "ledger" | "oracle">,
+  at: PinnedReader,
+): Promise<"by-report" | "by-call" | null> {
+  const [committed, reported] = await readOptionalViews(
+    [commitAbi.at(ledger).committedMembers(ZeroHash, 0), forecastsAbi.at(oracle).forecastsOf(0)],
+    at,
+  );
+  if (committed === null) return null;
+
+  return reported === null ? "by-call" : "by-report";
 }
 
 /** How many rounds share one rating, and the feed that draws it. Null for a ledger that rates every round. */

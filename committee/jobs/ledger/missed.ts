@@ -27,7 +27,7 @@ const REQUESTS = 100;
  * the oldest round that could still be counted.
  */
 export async function readMissed(
-  { epoch, epochLength }: LedgerState,
+  { epoch, epochLength, commits }: LedgerState,
   longestHorizon: bigint,
   head: Block,
   deps: KeepingDeps,
@@ -50,7 +50,7 @@ export async function readMissed(
     for (const report of reports) {
       if (isSameRound(store.keptRound(report.round), report)) continue;
       try {
-        await keepMissed(report, head, deps);
+        await keepMissed(report, head, deps, commits !== undefined);
         found += 1;
       } catch (error) {
         if (!(error instanceof KeepingError)) throw error;
@@ -70,11 +70,22 @@ export const isSameRound = (
   { blockHash, configDigest }: Pick<RoundHeader, "blockHash" | "configDigest">,
 ): kept is KeptRound => kept?.blockHash === blockHash && kept.configDigest === configDigest;
 
-async function keepMissed(report: AcceptedReport, head: Block, deps: KeepingDeps): Promise<void> {
+/** @param isCommitted Whether the ledger takes the forecasts from events, so that the calldata is not needed. */
+async function keepMissed(
+  report: AcceptedReport,
+  head: Block,
+  deps: KeepingDeps,
+  isCommitted: boolean,
+): Promise<void> {
   const { rpc, store, contracts, domain, signal } = deps;
   const { round, observedAt, blockNumber, blockHash, configDigest, txHash } = report;
   const digests = await digestsOf(report, head, deps);
   const calldata = await readCalldata(rpc, report, signal);
+  const header = { round, observedAt, blockNumber, blockHash, configDigest };
+  if (calldata === null && isCommitted) {
+    store.keepRound({ ...header, ...digests, members: [], closed: false });
+    return;
+  }
   if (calldata === null) {
     throw new KeepingError(
       "REPORT_UNREADABLE",
@@ -84,7 +95,6 @@ async function keepMissed(report: AcceptedReport, head: Block, deps: KeepingDeps
   const members = calldata.observations.map(({ member }) => member);
   const at = pinnedAt(deps, head);
   const roster = await readRosterAt(contracts, digests.committeeDigest, members, at);
-  const header = { round, observedAt, blockNumber, blockHash, configDigest };
   for (const reported of calldata.observations) {
     const signed = rebuild(reported, header, roster, domain);
     const payload = encodeMessage({ type: "reveal", signed, seen: [] });

@@ -1,20 +1,21 @@
-import { keccak256, TypedDataEncoder } from "ethers";
+import { keccak256, TypedDataEncoder, ZeroHash } from "ethers";
 import { noCalibration } from "../../scoring/calibration/calibrator.ts";
 import type { Model } from "../../scoring/inference/model.ts";
 import { ledgerAbi, registryAbi, shadowAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { signTyped } from "../../lib/keys/keys.ts";
+import { addressOfKey, signTyped } from "../../lib/keys/keys.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { feedOf, MARKET_KIND } from "../../chain/roster.ts";
 import type { Roster } from "../../chain/roster.ts";
 import type { Snapshot } from "../../scoring/snapshot.ts";
-import { readMany, readView } from "../../chain/views.ts";
+import { readMany, readOptionalView, readView } from "../../chain/views.ts";
 import type { NodeDeps } from "../../node/parts.ts";
 import { createScorer } from "../../scoring/scorer.ts";
 import { packScores } from "../../consensus/report/scores.ts";
 import { abstain } from "../../scoring/scores/kind.ts";
+import { COMMIT_GAS, SHADOW_ACCOUNT_GAS, findCommitDeadline } from "./commitments.ts";
 import { deliver } from "./deliver.ts";
 import { OUTCOME, readDigests, readLedgerState } from "./ledger.ts";
 import type { LedgerState } from "./ledger.ts";
@@ -50,7 +51,7 @@ interface Due extends KeepingCall {
   readonly index?: number;
 }
 
-const [WITNESS_GAS, ACCOUNT_GAS] = [60_000n, 200_000n];
+const WITNESS_GAS = 60_000n;
 /** What one turn counts at most, and in how many transactions. A node that was away catches up in several turns. */
 const [MOST_CALLS, TRANSACTIONS] = [72, 6];
 
@@ -107,15 +108,37 @@ export function createShadow(address: Hex, model: Model, node: NodeDeps) {
     }
   };
 
+  /** The call that puts a forecast on chain before its outcome, and its deadline. Null once that is done. */
+  async function planRecording(one: Forecast, state: LedgerState, deps: KeepingDeps, at: PinnedReader) {
+    const { observation, batchHash, r, vs } = one;
+    const observedAt = BigInt(observation.observedAt);
+    const shadow = shadowAbi.at(address);
+    const ledger = ledgerAbi.at(deps.contracts.ledger);
+
+    const ask = shadow.commitmentOf(observation.modelHash, addressOfKey(reportKey), observation.round);
+    const commitment = await readOptionalView(ask, at);
+    if (commitment !== null) {
+      const latest = findCommitDeadline(observedAt, state);
+      return commitment === ZeroHash
+        ? { ...shadow.commit(observation, r, vs), gas: COMMIT_GAS, latest }
+        : null;
+    }
+
+    // A ShadowLedger up to 0.8.0 takes a witness.
+    if ((await readView(ledger.witnessedAt(batchHash), at)) !== 0n) return null;
+    return { ...ledger.witness(batchHash), gas: WITNESS_GAS, latest: observedAt + state.maxAge };
+  }
+
   /** What can be sent for a forecast now. Forgets what the ledgers will never take. */
   async function dueOf(one: Forecast, state: LedgerState, head: Block, deps: KeepingDeps, at: PinnedReader) {
-    const { observation, batchHash, r, vs } = one;
+    const { observation, r, vs } = one;
     const { round, observedAt, marketsDigest } = observation;
     const [ledger, now] = [ledgerAbi.at(deps.contracts.ledger), Number(head.timestamp)];
-    if ((await readView(ledger.witnessedAt(batchHash), at)) === 0n) {
-      const { data } = ledger.witness(batchHash);
-      const witness = { job: "shadow", target: deps.contracts.ledger, data, gas: WITNESS_GAS } as const;
-      if (now <= observedAt + Number(state.maxAge)) return [{ ...witness, round, about: { round } }];
+    const recording = await planRecording(one, state, deps, at);
+    if (recording !== null) {
+      const { target, data, gas, latest } = recording;
+      if (head.timestamp <= latest)
+        return [{ job: "shadow", target, data, gas, round, about: { round } } as const];
       keep({ ...one, open: [] });
       return [];
     }
@@ -132,13 +155,21 @@ export function createShadow(address: Hex, model: Model, node: NodeDeps) {
       if (Number(outcome) !== OUTCOME.Void && members === 0n) return [];
       const data = shadowAbi.at(address).account(observation, index, r, vs).data;
       return [
-        { job: "shadow", target: address, data, gas: ACCOUNT_GAS, round, index, about: { round, index } },
+        {
+          job: "shadow",
+          target: address,
+          data,
+          gas: SHADOW_ACCOUNT_GAS,
+          round,
+          index,
+          about: { round, index },
+        },
       ];
     });
     return (await Promise.all(calls)).flat();
   }
 
-  /** Witnesses first, since only those have a deadline. */
+  /** Commitments and witnesses first, since only those have a deadline. */
   async function plan(head: Block, deps: KeepingDeps): Promise<readonly Due[]> {
     const at = pinnedAt(deps, head);
     const state = await readLedgerState(deps.contracts, at);

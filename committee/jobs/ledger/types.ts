@@ -9,6 +9,8 @@ export interface KeepingContracts {
   readonly ledger: Hex;
   /** ScoreHistory; null where nobody here records. */
   readonly history: Hex | null;
+  /** ShadowLedger. */
+  readonly shadow?: Hex | undefined;
 }
 
 type Shared = "domain" | "rpc" | "wallet" | "store" | "log" | "metrics" | "dryRun";

@@ -67,6 +67,8 @@ export async function witnessedOf(
   });
 }
 
+export type WitnessResult = "by-self" | "by-other" | "too-few" | "too-late" | "not-sent";
+
 interface WitnessInput {
   readonly kept: KeptRound;
   readonly quorum: number;
@@ -85,13 +87,13 @@ export const witnessWaitMs = (rank: number, stageMs: number, hasSentReport: bool
   hasSentReport ? 0 : Math.max(rank, 1) * stageMs;
 
 /**
- * Has the observations of a round recorded on chain while nobody can know how they turn out: all that are held, those
+ * For a ledger up to 0.8.0. Has the observations of a round recorded on chain while nobody can know how they turn out: all that are held, those
  * that the report left out too. Reads the chain before its turn and after it, and pays only for what is missing.
  */
 export async function witnessRound(
   { kept, quorum, maxAge, member, waitMs }: WitnessInput,
   deps: KeepingDeps,
-): Promise<"by-self" | "by-other" | "too-few" | "too-late" | "not-sent"> {
+): Promise<WitnessResult> {
   const { store, rpc, contracts, signal } = deps;
   const latest = kept.observedAt + maxAge;
   const held = () => batchOf(store.observationsOf(kept.round), kept);

@@ -30,7 +30,7 @@ const GAS = {
   lossRecord: 250_000,
   history: 35_000,
   recordedScore: 92_000,
-  witness: 46_000,
+  shadowCommitment: 80_000,
   shadowForecast: 90_000,
 };
 
@@ -144,7 +144,7 @@ export async function estimateOwnGas(
     ...jobs,
     reports: jobs.reports / members.length,
     "model on trial": hasShadow
-      ? GAS.witness + (countCollaterals(workload) * GAS.shadowForecast) / sampleRounds
+      ? GAS.shadowCommitment + (countCollaterals(workload) * GAS.shadowForecast) / sampleRounds
       : 0,
   };
 }

@@ -6,6 +6,7 @@ import {IRiskOracle} from "../../interfaces/IRiskOracle.sol";
 import {ISkillLedger} from "../../interfaces/ISkillLedger.sol";
 import {Seat} from "../../types/Seat.sol";
 import {ObservationHash} from "../oracle/ObservationHash.sol";
+import {ScoreVector} from "../oracle/ScoreVector.sol";
 
 /// @notice Verifies signed observations as a report carries them, outside of a report: as many as there are, past
 /// rounds too (R2).
@@ -14,40 +15,58 @@ library ObservationBatch {
 
     /// @param committeeDigest The committee under which they were signed, `marketsDigest` the market set.
     struct Terms {
-        bytes32 domain;
         bytes32 committeeDigest;
         bytes32 marketsDigest;
         uint256 markets;
     }
 
+    /// @notice What an observation binds of the committee and the market set.
+    function configDigest(Terms memory terms) internal pure returns (bytes32) {
+        return keccak256(abi.encode(terms.committeeDigest, terms.marketsDigest));
+    }
+
     /// @notice Reverts unless every observation is well formed and its member's.
-    /// @return batchHash keccak256 of the signed digests, one after the other.
-    /// @return faults f of the committee by which they count.
-    /// @return seats Who signed, in the order of the observations.
     function verify(
         Terms memory terms,
         IRiskOracle.Report calldata report,
-        ICommittee committee
-    ) internal view returns (bytes32 batchHash, uint8 faults, Seat[] memory seats) {
-        bytes32[] memory models;
-        (faults, seats, models) = _seats(report.observations, committee, terms.committeeDigest);
-        bytes32[] memory digests = new bytes32[](seats.length);
-        bytes32 configDigest = keccak256(abi.encode(terms.committeeDigest, terms.marketsDigest));
+        ICommittee committee,
+        bytes32 domain
+    ) internal view {
+        (, Seat[] memory seats, bytes32[] memory models) = _seats(
+            report.observations,
+            committee,
+            terms.committeeDigest
+        );
         ObservationHash.Preimage memory preimage = ObservationHash.begin(
             report,
-            configDigest,
+            configDigest(terms),
             terms.markets,
-            terms.domain
+            domain
         );
-        for (uint256 i = 0; i < digests.length; ++i) {
-            digests[i] = preimage.verify({
+
+        for (uint256 i = 0; i < seats.length; ++i) {
+            preimage.verify({
                 signed: report.observations[i],
                 scores: report.observations[i].scores,
                 seat: seats[i],
                 modelHash: models[seats[i].modelIndex()]
             });
         }
-        batchHash = keccak256(abi.encodePacked(digests));
+    }
+
+    /// @notice Reverts unless every vector of scores is well formed. It reads no signature.
+    /// @return faults f of the committee by which they count.
+    /// @return seats Who they are of, in the order of the observations.
+    function seat(
+        Terms memory terms,
+        IRiskOracle.Report calldata report,
+        ICommittee committee
+    ) internal view returns (uint8 faults, Seat[] memory seats) {
+        (faults, seats, ) = _seats(report.observations, committee, terms.committeeDigest);
+
+        for (uint256 i = 0; i < seats.length; ++i) {
+            ScoreVector.check(report.observations[i].member, report.observations[i].scores, terms.markets);
+        }
     }
 
     /// @dev Who should have signed, under a configuration that seats the same signers and models as the present one. Where

@@ -73,6 +73,9 @@ abstract contract QuorumReports is Governed {
         return 0;
     }
 
+    /// @dev R14: only an oracle whose members a ledger rates needs the forecasts behind its scores.
+    function _keepForecasts(IRiskOracle.Report calldata report, bytes32 digest, uint256 members) internal virtual {}
+
     /// @dev Verifies a report and stores its scores.
     /// @param markets What the report is about, as `MarketSet.present` gives it, in the order of the signed vectors.
     function _accept(IRiskOracle.Report calldata report, uint256[] memory markets) internal {
@@ -82,6 +85,7 @@ abstract contract QuorumReports is Governed {
         (bytes32 digest, uint256 members) = _verify(report, markets, box);
 
         _store(report, markets, box);
+        _keepForecasts(report, digest, members);
         emit IRiskOracle.ReportAccepted({
             round: report.round,
             observedAt: report.observedAt,

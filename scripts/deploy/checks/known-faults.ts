@@ -51,6 +51,11 @@ const FAULTS: readonly (readonly [contracts: RegExp, lastRelease: string, fault:
     "0.8.0",
     "locks in every lender during a freeze, even on a market that can deactivate one collateral",
   ],
+  [
+    /^((Sampled)?Skill|Shadow)Ledger$/,
+    "0.8.0",
+    "lets a member choose its forecast after the outcome, so its record can be gamed",
+  ],
 ];
 
 const isLater = (release: string, other: string): boolean =>

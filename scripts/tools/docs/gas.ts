@@ -10,7 +10,7 @@ type Report = Figures<"oneMarket5of7" | "perMarketAt10" | "perMarketAt50" | "one
 /** What the manual quotes of the snapshot. */
 interface Gas {
   readonly report: Report & { readonly naive: Report };
-  readonly ledger: Record<"oneMarket" | "tenMarkets", Figures<"witness" | "perMemberEvent" | "closeEpoch">>;
+  readonly ledger: Record<"oneMarket" | "tenMarkets", Figures<"commit" | "perMemberEvent" | "closeEpoch">>;
   readonly hooks: Figures<"tightenOne" | "tightenFurther" | "triggerCalm" | "triggerRaise" | "updateCap"> &
     Figures<"protect" | "deleverage" | "flashDeleverage" | "liquidation"> &
     Figures<"executeOne" | "executeFurther" | "executeSkipped">;
@@ -52,12 +52,8 @@ const contracts = ({ report, ledger: { oneMarket, tenMarkets } }: Gas): string =
       ["the same, each of ten markets", ...beside("perMarketAt10")],
       ["the same, each of fifty", ...beside("perMarketAt50")],
       ["report of 21 of 31 members, one market", ...beside("oneMarket21of31")],
-      ["record of a round for the ledger", figure(oneMarket.witness), ""],
-      [
-        "record, settle and account, a member and event: one market a round",
-        figure(oneMarket.perMemberEvent),
-        "",
-      ],
+      ["commitment of a member whom the report has left out", figure(oneMarket.commit), ""],
+      ["settle and account, a member and event: one market a round", figure(oneMarket.perMemberEvent), ""],
       ["the same, ten markets a round", figure(tenMarkets.perMemberEvent), ""],
       ["`closeEpoch`", figure(oneMarket.closeEpoch), ""],
     ],

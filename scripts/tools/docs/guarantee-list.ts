@@ -52,8 +52,12 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`SkillLedger.settle`, `SkillLedger.closeEpoch`; `Committee.adoptWeights`: `WeightTooLarge`",
   ],
   R13: [
-    "A sampled ledger rates one round of each period. A price that is published after the period's last witness deadline decides which, so no member knows it when signing, and no sender can choose it.",
+    "A sampled ledger rates one round of each period. A price that is published after the period's last deadline for a report decides which, so no member knows it when signing, and no sender can choose it.",
     "`SampledSkillLedger.draw`; `SampledSkillLedger.account`: `RoundNotDrawn`",
+  ],
+  R14: [
+    "A member has one forecast for each round, and one for each model in shadow. It is public before the outcome, and anybody can have it counted, so no member gains by signing twice or by withholding. Only its own signature commits a member.",
+    "`RiskOracle.submit`, `SkillLedger.commit`, `ShadowLedger.commit`; `SkillLedger.account`: `NotAllCommitted`, `OtherForecasts`; `ShadowLedger.account`: `NotCommitted`",
   ],
   H1: [
     "A change is at most one step and waits its delay, both measured on what the protocol reports at execution. It never tightens to more than the drift below the DAO's anchor. It never loosens past the anchor or, where somebody else wrote a value, past that value, which may lie any distance above the anchor. A calm score does not take their raise back.",

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Signature, id, keccak256 } from "ethers";
+import { Signature, id } from "ethers";
 import { network } from "hardhat";
 import type { Endpoint } from "../../../committee/chain/endpoint.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
@@ -63,12 +63,12 @@ async function aTrial() {
     scores: "0x1388",
   };
   const digest = await shadow.observationDigest(forecast);
-  await ledger.witness(keccak256(digest));
+  const signatures = [0, 1].map((member) => Signature.from(memberKey(member).signingKey.sign(digest)));
+  for (const { r, yParityAndS } of signatures) await shadow.commit(forecast, r, yParityAndS);
   await passWindow(ethers, round);
   await settleRound(suite, round);
   await ledger.account(round.report, round.committeeDigest, round.marketsDigest);
-  for (const member of [0, 1]) {
-    const { r, yParityAndS } = Signature.from(memberKey(member).signingKey.sign(digest));
+  for (const { r, yParityAndS } of signatures) {
     await shadow.account(forecast, 0, r, yParityAndS);
   }
 

@@ -13,6 +13,8 @@ type ShadowRecord = Readonly<Record<"events" | "loss" | "committeeLoss", bigint>
 export interface Witness {
   readonly modelHash: string;
   readonly record: ShadowRecord | null;
+  /** Whether the ledger is known to bind each signer to one forecast a round. */
+  readonly isCommitted?: boolean;
 }
 
 export interface DescribedModel extends ModelInput {
@@ -80,8 +82,12 @@ function describeRecords(witnesses: readonly Witness[]): string[] {
       "It has no record on chain from a trial: `ShadowLedger` has rated no forecast of it by a present member.",
     ];
 
+  const doubt = witnesses.every(({ isCommitted }) => isCommitted)
+    ? "Each forecast was public before its outcome. The chain cannot tell whether it really came from this model"
+    : "**This record can be gamed.** A `ShadowLedger` up to release 0.8.0 lets a member withhold bad rounds, and choose its forecast after the outcome";
+
   return [
-    "This was its record in `ShadowLedger` when the proposal was written. Lower is better. A short or calm trial proves little, and a member can withhold bad rounds:",
+    `This was its record in \`ShadowLedger\` when the proposal was written. Lower is better. A short or calm trial proves little. ${doubt}:`,
     toList(lines),
   ];
 }
@@ -98,8 +104,10 @@ export function gatherEvidence(
 ): Promise<DescribedModel[]> {
   const gather = async (model: ModelInput): Promise<DescribedModel> => {
     const [seats] = await committee.configuration();
+    const isCommitted = (await orNull(shadowLedger.newestRound())) !== null;
     const witnesses = seats.map(async ({ signer, modelHash }) => ({
       modelHash,
+      isCommitted,
       record: await orNull(shadowLedger.recordOf(model.modelHash, signer)),
     }));
 

@@ -68,7 +68,8 @@ export const NODE_KEYS: Keys = {
     "The node reports a market if its score has moved by this much. If this and `maxAgeSeconds` are 0, it reports every round.",
   "due.maxAgeSeconds": "The node also reports a market if its score on chain has this age.",
   "due.markets": "Other values of `deviationBps` and `maxAgeSeconds`, by market id.",
-  "ledger.address": "The address of SkillLedger, in which the node records each round's observations.",
+  "ledger.address":
+    "The address of SkillLedger, which rates the members. The node commits its forecast there if a report leaves it out.",
   "ledger.keep":
     "If true, the node also records the pools' losses, settles outcomes, closes epochs, and suspends members without a bond.",
   "ledger.history": "The address of ScoreHistory, in which a node with `keep` records the scores.",

@@ -89,7 +89,6 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "IncentiveGate._hear": "Compares an enumeration that a library returns.",
     "ModelRegistry.isActive, ModelRegistry.isShadow":
       "Compares the stage that the registry itself sets; no balance or time enters.",
-    "SkillLedger._verify": "A batch that nobody witnessed has time zero, which no block has.",
     "LossFeed.getRoundData": "A round that nobody recorded has time zero, which no block has.",
     "MockRiskOracle.score, MockRiskOracle.scoreNoOlderThan":
       "A market without a score has round zero, which no score has.",

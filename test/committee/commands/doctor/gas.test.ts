@@ -10,21 +10,19 @@ const { signal } = new AbortController();
 
 interface Measured {
   readonly report: Record<"oneMarket5of7" | "perMarketAt10" | "perMarketAt50" | "oneMarket21of31", number>;
-  readonly ledger: { readonly oneMarket: { readonly witness: number } };
 }
 
 describe("The gas money that a node needs", () => {
-  it("follows what reports and their records were measured to cost", () => {
+  it("follows what reports were measured to cost", () => {
     const file = new URL("../../../snapshots/gas.json", import.meta.url);
-    const { report, ledger } = JSON.parse(readFileSync(file, "utf8")) as Measured;
+    const { report } = JSON.parse(readFileSync(file, "utf8")) as Measured;
     const cases: readonly (readonly [quorum: number, markets: number, reportGas: number])[] = [
       [5, 1, report.oneMarket5of7],
       [5, 10, 10 * report.perMarketAt10],
       [5, 50, 50 * report.perMarketAt50],
       [21, 1, report.oneMarket21of31],
     ];
-    for (const [quorum, markets, reportGas] of cases) {
-      const measured = reportGas + ledger.oneMarket.witness;
+    for (const [quorum, markets, measured] of cases) {
       expect(Number(gasOfRound(quorum, markets))).to.be.closeTo(measured, Math.round(measured * 0.03));
     }
   });

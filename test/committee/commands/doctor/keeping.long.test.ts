@@ -25,6 +25,7 @@ import {
   HOUR,
   batchHashOf,
   deployLedger,
+  withReleasedLedger,
   writeHours,
 } from "../../../fixtures/deployLedger.ts";
 import { memberKey } from "../../../fixtures/deployOracle.ts";
@@ -41,7 +42,7 @@ const aPatient = async () => {
   for (let member = 0; member < 7; member++) {
     await bonds.connect(owner).deposit(memberKey(member), owner, terms.minimumBond);
   }
-  const suite = await deployLedger(ethers, { markets: 2, bonds });
+  const suite = await withReleasedLedger(ethers, await deployLedger(ethers, { markets: 2, bonds }));
   const deps = await aKeepingOn(connection, suite);
   const examine = async (overrides: Record<string, unknown> = {}) => {
     const { lines, check } = aCheck();

@@ -73,7 +73,7 @@ describe("The doctor of sending", () => {
   it("reckons with gas limits that cover what the calls are measured to use", () => {
     const { hooks, ledger, governance } = JSON.parse(readFileSync("test/snapshots/gas.json", "utf8")) as {
       readonly hooks: Readonly<Record<"tightenOne" | "triggerRaise" | "updateCap", number>>;
-      readonly ledger: { readonly tenMarkets: Record<"witness" | "settle" | "settlePerFeedRound", number> };
+      readonly ledger: { readonly tenMarkets: Record<"commit" | "settle" | "settlePerFeedRound", number> };
       readonly governance: { readonly fixAlone: number };
     };
 
@@ -81,9 +81,9 @@ describe("The doctor of sending", () => {
     expect(Number(RAISE_GAS)).to.be.within(1.1 * hooks.triggerRaise, 1.5 * hooks.triggerRaise);
     expect(Number(UPDATE_CAP_GAS)).to.be.within(1.1 * hooks.updateCap, 2 * hooks.updateCap);
 
-    const { witness, settle, settlePerFeedRound } = ledger.tenMarkets;
+    const { commit, settle, settlePerFeedRound } = ledger.tenMarkets;
     expect(Number(SETTLE_GAS) / (settle + 100 * settlePerFeedRound)).to.be.within(1.1, 1.5);
-    expect(Number(WITNESS_GAS) / witness).to.be.within(1.1, 3);
+    expect(Number(WITNESS_GAS) / commit).to.be.within(1.1, 3);
     expect(Number(FIX_GAS) / governance.fixAlone).to.be.within(1.1, 3);
   });
 });

@@ -60,7 +60,7 @@ const summarize = (news: News | null): string | null => news && `${news.event} $
 describe("Alerts from any order of provisional and final reviews", () => {
   const orders = listOrders(4);
 
-  it("tell the class of each alert that the final reviews alone would send, by that review at the latest", () => {
+  it("tell the class of each alert that the final reviews alone would send, and correct or end every provisional one", () => {
     for (const reviews of orders) {
       const alerts = listAlerts(reviews);
       let told: Told | undefined;
@@ -70,10 +70,14 @@ describe("Alerts from any order of provisional and final reviews", () => {
 
         const owed = findNews(vote, told, blockAt(1n));
         const last = alerts.slice(0, place + 1).findLast((alert) => alert !== null);
+        const isFirst = told === undefined;
         told = owed.told;
 
-        if (owed.news === null) expect(alerts[place]).to.equal(null);
-        else expect(last?.class, nameOrder(reviews)).to.equal(owed.news.class);
+        if (owed.news === null && !isFirst) expect(alerts[place]).to.equal(null);
+        if (isFirst && last != null) expect(last.class, nameOrder(reviews)).to.equal(vote.review.class);
+        if (isFirst && vote.state === "executed" && alerts.slice(0, place).some((one) => one?.isUrgent))
+          expect(last?.event, nameOrder(reviews)).to.equal("proposal.ended");
+        if (owed.news !== null) expect(last?.class, nameOrder(reviews)).to.equal(owed.news.class);
         if (owed.news?.event === "proposal.ended") expect(last?.event).to.equal("proposal.ended");
       }
     }

@@ -15,6 +15,7 @@ import {
   aFallOf,
   batchHashOf,
   deployLedger,
+  withReleasedLedger,
   writeHours,
 } from "../../../fixtures/deployLedger.ts";
 import type { LedgerSuite } from "../../../fixtures/deployLedger.ts";
@@ -22,12 +23,15 @@ import type { Report } from "../../../fixtures/aReport.ts";
 
 const NEVER = new AbortController().signal;
 
-describe("A turn of the ledger's keeping", function () {
+describe("A turn of the keeping of a ledger of 0.8.0", function () {
   this.timeout(180_000);
 
   const aChain = async (overrides: Partial<KeepingDeps> = {}) => {
     const connection = await network.create();
-    const suite = await deployLedger(connection.ethers, { markets: 2 });
+    const suite = await withReleasedLedger(
+      connection.ethers,
+      await deployLedger(connection.ethers, { markets: 2 }),
+    );
     return { connection, suite, deps: await aKeepingOn(connection, suite, overrides) };
   };
   type Chain = Awaited<ReturnType<typeof aChain>>;

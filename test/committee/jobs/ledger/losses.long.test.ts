@@ -7,7 +7,6 @@ import { readLedgerState } from "../../../../committee/jobs/ledger/ledger.ts";
 import { readMissed } from "../../../../committee/jobs/ledger/missed.ts";
 import { pinnedAt } from "../../../../committee/chain/chain-reader.ts";
 import type { KeepingDeps } from "../../../../committee/jobs/ledger/types.ts";
-import { witnessRound } from "../../../../committee/jobs/ledger/witness.ts";
 import { deployComet } from "../../../fixtures/adapters/deployComet.ts";
 import { deployMetaMorpho, morphoPrice } from "../../../fixtures/adapters/deployMetaMorpho.ts";
 import { aKeepingOn } from "../../../fixtures/committee/aKeeping.ts";
@@ -118,7 +117,7 @@ describe("The losses of a lending pool", function () {
       turns,
       sent: () => ethers.provider.getTransactionCount(deps.wallet.address),
       roundsOfFeed: async () => (await feed.latestRoundData())[0],
-      /** A round that all members observed and one witnessed; the price has its day. */
+      /** A round that all members observed and reported; the price has its day. */
       observe: async () => {
         await mineNextRound(ethers, suite);
         const report = await aReport(ethers, suite, { members: [0, 1, 2, 3, 4, 5, 6] });
@@ -131,8 +130,6 @@ describe("The losses of a lending pool", function () {
           head,
           deps,
         );
-        const kept = deps.store.keptRound(report.round)!;
-        await witnessRound({ kept, quorum: 5, maxAge: 7_200n, member: 0, waitMs: 0 }, deps);
         return async () => {
           const all = marketIds.map((id) => suite.ledger.outcomeOf(marketsDigest, id, report.observedAt));
           return (await Promise.all(all)).map(({ outcome }) => outcome);

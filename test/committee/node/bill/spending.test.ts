@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { toBeHex, toQuantity } from "ethers";
-import { systemClock } from "../../../../committee/lib/clock.ts";
+import { systemClock, withDeadline } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { createMetrics } from "../../../../committee/lib/metrics.ts";
 import { Spending } from "../../../../committee/node/bill/spending.ts";
@@ -13,7 +13,7 @@ const ESTIMATED_GAS = 100_000n;
 const { signal } = new AbortController();
 
 /** An account that always holds 0.1 ether, at 1 gwei. By the estimate, that pays for 1,000 rounds. */
-async function anAccount() {
+async function anAccount(endpoint = { isDown: false }) {
   const store = openSqliteStore(":memory:");
   const receipts = new Map<unknown, object>();
   let now = 0;
@@ -28,7 +28,12 @@ async function anAccount() {
     })[method] ??
     receipts.get(hash) ??
     null;
-  const rpc = { send: (method: string, [hash]: readonly unknown[]) => Promise.resolve(answer(method, hash)) };
+  const rpc = {
+    send: (method: string, [hash]: readonly unknown[]) =>
+      endpoint.isDown && method === "eth_getTransactionReceipt"
+        ? Promise.reject(new Error("Down."))
+        : Promise.resolve(answer(method, hash)),
+  };
 
   const payer = { address: lowerHex(toBeHex(1, 20)), chainId: 1, rpc, largestGas: 0n };
   const spending = new Spending({ ...payer, store, lane: "own", clock: { ...systemClock, now: () => now } });
@@ -63,6 +68,23 @@ describe("The rounds that a gas account still pays for", () => {
     expect(await pass(168, { gasUsed: toQuantity(200_000) })).to.include({ roundsLeft: 500 });
   });
 
+  it("do not grow while its receipts cannot be read, and catch up afterwards", async () => {
+    const endpoint = { isDown: false };
+    const pass = await anAccount(endpoint);
+    await pass(48, { gasUsed: toQuantity(1_000_000) });
+
+    endpoint.isDown = true;
+    expect(await pass(48, { gasUsed: toQuantity(1_000_000) })).to.include({
+      roundsLeft: 100,
+      unmeasured: "Down.",
+    });
+
+    endpoint.isDown = false;
+    expect(await pass(0))
+      .to.include({ roundsLeft: 100 })
+      .and.not.have.property("unmeasured");
+  });
+
   it("count a rollup's fee for data", async () => {
     const pass = await anAccount();
 
@@ -80,6 +102,16 @@ describe("The rounds that a gas account still pays for", () => {
 });
 
 describe("A gas account whose price of gas cannot be read", () => {
+  it("is unread once its deadline has passed, so that other accounts can be shown", async () => {
+    const send = (_: string, __: unknown, until: AbortSignal) => systemClock.sleep(HOUR_MS, until);
+    const payer = { address: lowerHex(toBeHex(1, 20)), chainId: 1, rpc: { send }, largestGas: 0n };
+
+    const account = await withDeadline(systemClock, 1, signal, (until) =>
+      readGasAccount(payer, ESTIMATED_GAS, createMetrics("test"), until),
+    );
+    expect(account).to.have.property("unread");
+  });
+
   it("shows its balance, and no number of rounds", async () => {
     const send = (method: string): Promise<string> =>
       method === "eth_getBalance"
