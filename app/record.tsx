@@ -93,13 +93,18 @@ const biasOf = ({ meanBps, baseRateBps }: SkillState): string =>
 /** The committee's one error, beside that of somebody who always says the base rate. */
 function Skill({ skill, days }: Required<Pick<OutcomesState, "skill" | "days">>) {
   const { brierLoss, baseLoss, baseRateBps, meanBps, forecasts } = skill;
+  const isTooFew = days < ENOUGH_DAYS;
+  const result =
+    baseLoss === 0
+      ? `A fall followed ${baseRateBps === 0 ? "none" : "each"} of the forecasts, so their skill cannot be judged.`
+      : `The committee did ${compared(skill)} than always saying ${percent(baseRateBps)}, which takes hindsight.`;
 
   return (
     <section class="panel">
       <h2>
-        {baseLoss === 0
-          ? `A fall followed ${baseRateBps === 0 ? "none" : "each"} of the forecasts, so their skill cannot be judged.`
-          : `The committee did ${compared(skill)} than always saying ${percent(baseRateBps)}, which takes hindsight.`}
+        {isTooFew
+          ? `Too few outcomes to judge the committee: ${count(days, "day")} cannot tell skill from luck.`
+          : result}
       </h2>
       <ul class="record-figures">
         <li>
@@ -113,9 +118,8 @@ function Skill({ skill, days }: Required<Pick<OutcomesState, "skill" | "days">>)
         </li>
       </ul>
       <p class="small soft">
-        {biasOf(skill)}{" "}
-        {days < ENOUGH_DAYS ? "So few days cannot tell skill from luck." : "A month has few crashes."} The
-        manual has a test over two years.
+        {isTooFew && `${result} `}
+        {biasOf(skill)} {!isTooFew && "A month has few crashes. "}The manual has a test over two years.
       </p>
     </section>
   );

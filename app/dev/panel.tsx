@@ -3,7 +3,7 @@ import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { messageOf } from "../../committee/lib/errors.ts";
 import { MOST_PERCENT } from "../../scripts/dev/panel-types.ts";
-import type { PanelAction, PanelNews, PanelState } from "../../scripts/dev/panel-types.ts";
+import type { PanelAction, PanelNews, PanelState, PlayState } from "../../scripts/dev/panel-types.ts";
 import { announceBlock } from "../new-block.ts";
 import { announceWallet, post } from "./wallet.ts";
 
@@ -11,6 +11,16 @@ const readState = async (): Promise<PanelState> => (await (await fetch("/dev/sta
 
 /** The vote that the page shows, if it shows one. */
 const findShownVote = (): string | undefined => /^#\/vote\/(\w+)/.exec(location.hash)?.[1];
+
+const PLAY_POLL_MS = 1_000;
+
+function describePlay({ played, hours, failure }: PlayState): string {
+  if (failure !== undefined) return `August 2024 has stopped: ${failure}`;
+
+  return played < hours
+    ? `August 2024, hour ${played} of ${hours}.`
+    : "August 2024 is over. Markets shows what was lost, and Record what the nodes had forecast.";
+}
 
 function usePanel() {
   const [state, setState] = useState<PanelState | null>(null);
@@ -20,6 +30,24 @@ function usePanel() {
   useEffect(() => {
     readState().then(setState, () => undefined);
   }, []);
+
+  const isPlaying = state?.play?.isRunning === true;
+  useEffect(() => {
+    if (!isPlaying) return undefined;
+
+    const timer = setInterval(() => void readState().then(setState, () => undefined), PLAY_POLL_MS);
+    return () => {
+      clearInterval(timer);
+    };
+  }, [isPlaying]);
+
+  const play = state?.play;
+  useEffect(() => {
+    if (play === undefined || play.played === 0) return;
+
+    setNews(describePlay(play));
+    announceBlock(0);
+  }, [play?.played]);
 
   const act = async (action: PanelAction): Promise<void> => {
     setBusy(true);
@@ -46,7 +74,7 @@ function Panel() {
   const [typed, setTyped] = useState("-15");
   if (state === null) return null;
 
-  const { assets, gaps = [] } = state;
+  const { assets, gaps = [], play } = state;
   const symbol = (assets.find((asset) => asset.symbol === chosen) ?? assets[0])?.symbol ?? "";
   const percent = Number.parseFloat(typed);
   const isStuck = assets.some((asset) => asset.symbol === symbol && asset.isStuck);
@@ -93,6 +121,15 @@ function Panel() {
             {words}
           </button>
         ))}
+        {play !== undefined && (
+          <button
+            type="button"
+            disabled={isBusy}
+            onClick={() => void act({ action: play.isRunning ? "stop" : "play" })}
+          >
+            {play.isRunning ? "Stop" : "Play"} August 2024
+          </button>
+        )}
       </div>
       {gaps.length > 0 && (
         <details>

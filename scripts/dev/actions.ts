@@ -19,9 +19,11 @@ function createSchema<Name extends string>(symbols: readonly Name[]) {
       z.strictObject({ action: z.literal("release"), symbol }),
       z.strictObject({ action: z.literal("restart"), node: z.int({ error: "must be a node's number" }) }),
       z.strictObject({ action: z.literal("skip-day") }),
+      z.strictObject({ action: z.literal("play") }),
+      z.strictObject({ action: z.literal("stop") }),
       z.strictObject({ action: z.literal("skip"), vote: z.string().optional() }),
     ],
-    { error: "must be move, stick, release, restart, skip or skip-day" },
+    { error: "must be move, stick, release, restart, skip, skip-day, play or stop" },
   ) satisfies z.ZodType<PanelAction>;
 }
 

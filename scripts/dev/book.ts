@@ -4,7 +4,7 @@ import type { Signer } from "ethers";
 import { normalFrom, uniformFrom } from "../../committee/lib/random.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
 import { MARKET_MAKER } from "./accounts.ts";
-import { borrow, supply } from "./dao.ts";
+import { borrow, protect, supply } from "./dao.ts";
 import type { Contracts } from "./dao.ts";
 import type { OutsideMarket } from "./prices.ts";
 
@@ -18,6 +18,8 @@ const LOAN_LIST = Array.from({ length: LOANS }, (_, i) => ({
   borrower: dataSlice(id(`borrower ${i}`), 12),
   collateral: COLLATERALS[i % COLLATERALS.length] ?? "WETH",
   health: HEALTHS.least * (HEALTHS.most / HEALTHS.least) ** ((i / LOANS) ** 1.5),
+  /** Every second one, and each collateral's in turn. */
+  isProtected: (i + Math.floor(i / COLLATERALS.length)) % 2 === 1,
 }));
 
 async function actAs({ connection: { ethers, provider } }: LocalChain, address: string): Promise<Signer> {
@@ -32,13 +34,15 @@ export async function openBook(
   { quotes }: OutsideMarket,
 ): Promise<void> {
   const uniform = uniformFrom(1);
+  const now = await chain.now();
 
-  for (const { borrower, collateral, health } of LOAN_LIST) {
+  for (const { borrower, collateral, health, isProtected } of LOAN_LIST) {
     const signer = await actAs(chain, borrower);
     const usd = TYPICAL_COLLATERAL_USD * Math.exp(0.8 * normalFrom(uniform));
 
     await supply(contracts, signer, collateral, Number((usd / quotes[collateral].price).toFixed(4)));
     await borrow(contracts, signer, health);
+    if (isProtected) await protect(contracts, signer, collateral, health, now);
   }
 
   const usdc = (await contracts.tokenOf("USDC")).connect(await contracts.signerOf(MARKET_MAKER));

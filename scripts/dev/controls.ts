@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { messageOf } from "../../committee/lib/errors.ts";
 import { usd } from "../../committee/lib/words.ts";
 import type { PageState, VoteState } from "../../committee/page/types.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
@@ -14,6 +15,7 @@ import { restartNode } from "./nodes.ts";
 import type { RunningNode } from "./nodes.ts";
 import type { PanelNews, PanelState } from "./panel-types.ts";
 import { DevError } from "../local-chain/errors.ts";
+import { Play } from "./play.ts";
 import { listLinked } from "./prices.ts";
 import type { OutsideMarket } from "./prices.ts";
 import { DAY_S, chooseStage, describeArrival } from "./stages.ts";
@@ -61,6 +63,7 @@ function mentionLinked(asset: Collateral): string {
 /** Moves the local chain's prices and its clock, one action at a time. */
 export class Controls {
   readonly #system: System;
+  readonly #play = new Play();
   #queue: Promise<unknown> = Promise.resolve();
   /** Proposals up to this block have had a round. */
   #scoredBlock = 0;
@@ -77,13 +80,16 @@ export class Controls {
 
     return {
       assets: COLLATERALS.map((asset) => ({ symbol: asset, isStuck: quotes[asset].isStuck })),
+      play: this.#play.state,
     };
   }
 
   /** Carries out what the panel has sent, and resolves once the nodes have reacted. Rejects with DevError. */
   async act(json: unknown): Promise<PanelNews> {
     const action = readAction(json, COLLATERALS);
-    if (action.action !== "restart" && this.#system.nodes?.[0]?.isAlive() === false)
+    // It must not wait behind the next hour.
+    if (action.action === "stop") this.#play.stop();
+    else if (action.action !== "restart" && this.#system.nodes?.[0]?.isAlive() === false)
       throw new DevError("Nothing was done, because node 0 is down: correct its node.json, and restart it.");
 
     const { governor, deployment } = this.#system.contracts;
@@ -101,6 +107,7 @@ export class Controls {
   keepAlive(): Promise<void> {
     const { chain, contracts } = this.#system;
     const { governor } = contracts;
+    if (this.#play.state.isRunning) return this.#inTurn(() => this.#playHour());
 
     return this.#inTurn(async () => {
       const proposed = await governor.queryFilter(governor.filters.ProposalCreated(), this.#scoredBlock);
@@ -169,6 +176,22 @@ export class Controls {
         return this.#skipDay();
       case "skip":
         return this.#skip(action.vote);
+      case "play":
+        this.#play.start();
+        return Promise.resolve("August 2024 is playing, hour by hour.");
+      case "stop":
+        return Promise.resolve(`August 2024 has stopped after ${this.#play.state.played} hours.`);
+    }
+  }
+
+  async #playHour(): Promise<void> {
+    try {
+      await this.#play.step((factors) => {
+        this.#system.market.script(factors);
+        return this.#pass();
+      });
+    } catch (error) {
+      this.#play.stop(messageOf(error));
     }
   }
 

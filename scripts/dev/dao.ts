@@ -91,7 +91,7 @@ export async function borrow({ pool, tokenOf }: Contracts, who: Signer, health: 
 
 /** Fills the pool, and opens two loans. The visitor's has the terms of protection that the page would offer. */
 export async function openLoans(contracts: Contracts, now: number): Promise<void> {
-  const { pool, deleverager, tokenOf, tokenAt, signerOf } = contracts;
+  const { tokenOf, signerOf } = contracts;
   const maker = await signerOf(MARKET_MAKER);
   await supply(contracts, maker, "USDC", 5_000_000);
   await supply(contracts, maker, "DAI", 2_000_000);
@@ -106,20 +106,35 @@ export async function openLoans(contracts: Contracts, now: number): Promise<void
   // The visitor keeps some, to add when the loan is in danger.
   await (await tokenOf("WETH")).mint(visitor, parseEther("10"));
 
-  const bounds = suggestBounds({ health: VISITOR_HEALTH, bonus: 1.05, followsScore: true });
-  if (bounds === null) throw new RangeError("The visitor's loan is too tight to be protected.");
+  await protect(contracts, visitor, "WETH", VISITOR_HEALTH, now);
+}
 
-  const weth = await tokenOf("WETH");
+/** Sets the terms that the page would offer for a loan of this health. */
+export async function protect(
+  { pool, deleverager, tokenOf, tokenAt }: Contracts,
+  who: Signer,
+  symbol: string,
+  health: number,
+  now: number,
+): Promise<void> {
+  const bounds = suggestBounds({ health, bonus: 1.05, followsScore: true });
+  if (bounds === null) throw new RangeError("A loan is too tight to be protected.");
+
+  const collateral = await tokenOf(symbol);
   const terms = {
-    collaterals: [weth],
+    collaterals: [collateral],
     debts: [await tokenOf("USDC")],
     lowTrigger: bounds.lowTriggerBps,
     highTrigger: bounds.highTriggerBps,
     maxFee: bounds.maxFeeBps,
     expiry: now + YEAR_S,
   };
-  await deleverager.connect(visitor).protect(terms, []);
-  await (await tokenAt(await pool.getReserveAToken(weth))).connect(visitor).approve(deleverager, MaxUint256);
+  await deleverager.connect(who).protect(terms, []);
+  await (
+    await tokenAt(await pool.getReserveAToken(collateral))
+  )
+    .connect(who)
+    .approve(deleverager, MaxUint256);
 }
 
 async function propose(

@@ -76,6 +76,8 @@ export class ForkControls {
 
     if (action.action === "restart")
       throw new DevError("On a fork the nodes share one process, so none restarts alone.");
+    if (action.action === "play" || action.action === "stop")
+      throw new DevError("A fork plays no past crash: run the drill crash of the command rehearse.");
     if (action.action === "skip") return this.#skip(action.vote);
     if (action.action === "skip-day") {
       await this.#clock.skipTo(market.pricedAt + DAY_HOURS * HOUR_S);

@@ -8,7 +8,7 @@ import { passHours } from "../deploy/test-chain/hours.ts";
 import type { PriceRule } from "../deploy/test-chain/hours.ts";
 import { calmHour } from "../deploy/test-chain/prices.ts";
 import { ASSETS, byCollateral } from "../simulation/price-path.ts";
-import type { Asset } from "../simulation/price-path.ts";
+import type { Asset, Prices } from "../simulation/price-path.ts";
 import { MARKET_MAKER } from "./accounts.ts";
 import { DEPTH_USD } from "./deployment.ts";
 import type { TestMarket } from "./deployment.ts";
@@ -47,6 +47,8 @@ export class OutsideMarket {
   readonly quotes: Quotes;
   readonly #exchange: Exchange;
   readonly #sender: Sender;
+  /** These go straight to their level in the next hour. */
+  readonly #scripted = new Set<Asset>();
   /** Hours since then get their prices too, also those in which the machine slept. */
   #pricedAt: number | undefined;
   /** Calm hours are counted from here, so that every start has the same prices. */
@@ -106,6 +108,15 @@ export class OutsideMarket {
     }
   }
 
+  /** The next hour moves each price by exactly its factor. */
+  script(factors: Prices): void {
+    for (const asset of ASSETS) {
+      const quote = this.quotes[asset];
+      quote.level = quote.price * factors[asset];
+      this.#scripted.add(asset);
+    }
+  }
+
   /** Sticks or releases the feed that the pool reads, and those of the linked assets. */
   setStuck(asset: Asset, isStuck: boolean): void {
     for (const linked of listLinked(asset)) this.quotes[linked].isStuck = isStuck;
@@ -143,7 +154,8 @@ export class OutsideMarket {
     return (_, hour) => {
       if (!byHour.has(hour)) {
         this.#firstHour ??= hour;
-        quote.price *= calmHour(asset, hour - this.#firstHour) ** QUIET * (quote.level / quote.price) ** PULL;
+        const calm = calmHour(asset, hour - this.#firstHour) ** QUIET * (quote.level / quote.price) ** PULL;
+        quote.price = this.#scripted.delete(asset) ? quote.level : quote.price * calm;
         byHour.set(hour, quote.price);
       }
       return byHour.get(hour) ?? quote.price;

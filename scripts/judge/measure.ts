@@ -118,9 +118,14 @@ function compare(sample: Sample, column: Column, pair: Pair<Scorer>, withSeat: S
     at: (bps) => new Float64Array(model.length).fill(mean(eventsOf(sample, bps))),
   });
 
+  const episodes = countFalls(sample, Math.min(...fallsBps));
+  // Without a fall, the scores only say whose chances were lower, and their ratio can be of any size.
+  const measureGain = (own: Float64Array, other: Float64Array): Interval =>
+    episodes === 0 ? { mean: null, lo: null, hi: null } : improvement(own, other, sample.blocks);
+
   return {
     fallsBps,
-    episodes: countFalls(sample, Math.min(...fallsBps)),
+    episodes,
     baseline: bestBaseline.id,
     brier: {
       model: measureBrier(model, sample),
@@ -129,10 +134,10 @@ function compare(sample: Sample, column: Column, pair: Pair<Scorer>, withSeat: S
       baseline: measureBrier(baseline, sample),
     },
     gain: {
-      overCommittee: improvement(model, committee, sample.blocks),
-      overBaseline: improvement(model, baseline, sample.blocks),
-      ofConstant: improvement(constant, committee, sample.blocks),
-      ofSeat: improvement(seated, committee, sample.blocks),
+      overCommittee: measureGain(model, committee),
+      overBaseline: measureGain(model, baseline),
+      ofConstant: measureGain(constant, committee),
+      ofSeat: measureGain(seated, committee),
     },
   };
 }

@@ -62,6 +62,9 @@ function describeCorrelation({ correlations }: Measures): string {
     : `Its chances correlate with the members' by ${num(Math.min(...values), 2)} to ${num(Math.max(...values), 2)}.`;
 }
 
+const describeGain = (gain: Interval): string =>
+  `${(gain.mean ?? 0) < 0 ? "worse" : "better"} (a gain of ${changeWithin(gain)}) than`;
+
 export function summarize(measures: Measures, seats: readonly NamedModel[]): string[] {
   const { from, to, days, seat, overall, assets, crises, calibration } = measures;
   const { brier, gain, baseline, episodes } = overall;
@@ -72,8 +75,12 @@ export function summarize(measures: Measures, seats: readonly NamedModel[]): str
   return [
     `It was judged on ${nameSome(assets.map(({ name }) => name))}: ${days} days from ${from} to ${to}, with up to ${episodes} separate falls of 5 % for one asset.`,
     `Its Brier score is ${describeBrier(brier.model)}, and the committee's ${num(brier.committee.mean, 4)}. Lower is better, and brackets give 90 % bounds.`,
-    `It gains ${changeWithin(gain.overCommittee)} on the committee, and ${changeWithin(gain.overBaseline)} on the best baseline, ${baseline}.`,
-    `With it in the seat of member ${seat} (${seats[seat]?.id ?? ""}), the committee of ${seats.length} gains ${changeWithin(gain.ofSeat)}. A median can hide one bad member.`,
+    ...(episodes === 0
+      ? ["No fall came, so its Brier score is compared with no other."]
+      : [
+          `Its Brier score is ${describeGain(gain.overCommittee)} the committee's, and ${describeGain(gain.overBaseline)} that of the best baseline, ${baseline}.`,
+          `With it in the seat of member ${seat} (${seats[seat]?.id ?? ""}), the score of the committee of ${seats.length} is ${describeGain(gain.ofSeat)} without it. A median can hide one bad member.`,
+        ]),
     `It gave a 5 % fall a mean chance of ${percent(main?.model)}, and the fall followed ${percent(main?.observed)} of the hours.`,
     `Its calibration slope is ${nameSlope(calibration.model.slope)}, and the committee's ${nameSlope(calibration.committee.slope)}. Below 1 is overconfident.`,
     ...(crises.length > 0

@@ -6,6 +6,7 @@ import { expect } from "chai";
 import { chromium } from "playwright-core";
 import type { Browser, Locator, Page } from "playwright-core";
 import type { PageState } from "../../committee/page/types.ts";
+import type { PanelState } from "../../scripts/dev/panel-types.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
 import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
@@ -75,7 +76,7 @@ describe("A visitor of breakwater dev", function () {
     await page.goto(dev.pageUrl);
     await see("Connected: 0x7099…79C8");
     await expectHealthyLedger();
-    await see("No market's score is at its alarm level");
+    await see("The pool is calm");
     await open("Markets");
     await see("The pool is calm");
     await see("All of the debt was judged (38 loans)");
@@ -241,6 +242,24 @@ describe("A visitor of breakwater dev", function () {
     }
     await expectHealthyLedger();
     expect(committee.seats.map(({ brierLoss }) => brierLoss)).not.to.include(null);
+  });
+
+  it("plays the first hours of August 2024, and stops them", async () => {
+    const readPlayed = async (): Promise<number> =>
+      ((await (await fetch(new URL("dev/state", dev.pageUrl))).json()) as PanelState).play!.played;
+    const before = (await readState()).committee.round!.number;
+
+    await press("Play August 2024");
+    await see(/August 2024, hour [3-9] of/);
+    await press("Stop August 2024");
+    await see("has stopped after");
+
+    const played = await readPlayed();
+    expect((await readState()).committee.round!.number - before).to.be.within(played, played + 1);
+
+    await press("Skip a day");
+    await see("The tab Record shows what came of the forecasts.");
+    expect(await readPlayed()).to.equal(played);
   });
 
   it("is told which port is in use when starting a second one", () => {

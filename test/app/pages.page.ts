@@ -111,6 +111,23 @@ describe("The pages", () => {
     });
   });
 
+  it("lead with too few outcomes, and with a record that can be gamed", async () => {
+    const { outcomes, committee } = aState();
+    const doubtful = aState({
+      outcomes: { ...outcomes!, days: 3 },
+      committee: { ...committee, gameable: ["members"] },
+    });
+
+    await visit({ path: "record", routes: stateOf(doubtful) }, async (page) => {
+      await says(page, "errors and weights can be gamed");
+      expect(await page.locator("h2").first().innerText()).to.match(/^Too few outcomes/);
+    });
+    await visit({ path: "record", routes: stateOf(aState()) }, async (page) => {
+      await says(page, "The committee did worse");
+      expect(await textOf(page)).not.to.match(/gamed|Too few/);
+    });
+  });
+
   it("say what a lending pool stands to lose, and how likely that is", () => {
     const falls = [1_000, 2_000, 3_000, 4_000].map((fallBps, i) => ({
       fallBps,

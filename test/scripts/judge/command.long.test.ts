@@ -90,6 +90,13 @@ describe("npx breakwater judge", function () {
     expect(status).to.equal(1);
   });
 
+  it("prints no gain where no fall came", () => {
+    const prices = writePrices(join(folder, "calm"), "2024-06-01", 120, 0.0005);
+    const { text } = runJudge(folder, "--model", constant, "--prices", prices, "--out", "calm-card");
+
+    expect(text).to.contain("No fall came").and.not.contain("a gain of");
+  });
+
   it("keeps the last card if no hour can be judged, and never replaces somebody else's file", () => {
     expect(judge(constant, "--to", "2023-07-01").text).to.contain("were trained on all of these hours");
     expect(readFullCard(constant).verdict).to.equal("worse");
@@ -131,6 +138,13 @@ describe("npx breakwater judge", function () {
         .to.contain("member 0: 4. Their Brier score is 0.0200, and the committee's 0.0100.")
         .and.contain("member 1 could not be read")
         .and.contain("not the one that sits now");
+    });
+
+    it("says that a record can be gamed, unless its ledger binds each signer to one forecast", () => {
+      const witness = { modelHash: "0x1", record: { events: 4n, loss: 0n, committeeLoss: 0n } };
+
+      expect(propose(constant, [witness])).to.contain("can be gamed");
+      expect(propose(constant, [{ ...witness, isCommitted: true }])).not.to.contain("can be gamed");
     });
 
     it("quotes no card that is missing, broken or of another file", () => {

@@ -76,7 +76,7 @@ export function writeStretched(
 }
 
 /** Writes bitcoin and ether as an exchange exports them. Their volatility drifts, so that there is something to forecast. */
-export function writePrices(folder: string, from: string, days: number): string {
+export function writePrices(folder: string, from: string, days: number, volatility = 0.006): string {
   const random = createRandom(3);
   const coins = ["BTC", "ETH"].map((symbol) => ({ symbol, price: 2_000, lines: ["open_time,close"] }));
   let logVolatility = 0;
@@ -86,7 +86,7 @@ export function writePrices(folder: string, from: string, days: number): string 
     const common = random.normal();
 
     for (const coin of coins) {
-      coin.price *= Math.exp(0.006 * Math.exp(logVolatility) * (0.9 * common + 0.44 * random.normal()));
+      coin.price *= Math.exp(volatility * Math.exp(logVolatility) * (0.9 * common + 0.44 * random.normal()));
       coin.lines.push(`${Date.parse(from) + hour * HOUR_MS},${coin.price}`);
     }
   }
