@@ -35,6 +35,7 @@ import {Duration} from "./types/Duration.sol";
 /// Trusts: at most f members to be faulty; the committee's and this contract's configurator (a timelock) with what is
 /// scored and by whom. Submitters are trusted with nothing: anyone may submit, and a report's bytes decide.
 contract RiskOracle is QuorumOracle, EIP712, IForecastRecord {
+    /// @notice What `forecastsOf` returns, in one slot.
     struct RoundForecasts {
         uint32 members;
         bytes28 hash;

@@ -100,7 +100,8 @@ export class Vitals extends Turns {
       this.#state = { ...this.#state, unreadLedger: hasFailed ? messageOf(ledger.reason) : undefined };
       if (!hasFailed) return;
 
-      this.#deps.metrics.clear("breakwater_ledger_kept");
+      // A gauge without labels cannot be absent, and what is unknown must not read as kept.
+      this.#deps.metrics.set("breakwater_ledger_kept", 0);
       throw ledger.reason;
     });
   }

@@ -137,7 +137,7 @@ describe("RiskOracle.submit: accepted", () => {
     expect((await suite.oracle.score(suite.marketIds[0]!)).record.degraded).to.equal(false);
   });
 
-  it("R8 writes one slot for a market's next round", async () => {
+  it("R8 writes one slot for a market's next round, and one for the round's forecasts", async () => {
     const suite = await one();
     await suite.oracle.submit(await report(suite));
     await mineNextRound(ethers, suite);
@@ -145,7 +145,7 @@ describe("RiskOracle.submit: accepted", () => {
     const trace = (await ethers.provider.send("debug_traceTransaction", [hash])) as {
       structLogs: { op: string }[];
     };
-    expect(trace.structLogs.filter(({ op }) => op === "SSTORE").length).to.equal(1);
+    expect(trace.structLogs.filter(({ op }) => op === "SSTORE").length).to.equal(2);
   });
 
   it("stores the markets that the mask names and no other", async () => {

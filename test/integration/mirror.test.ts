@@ -73,6 +73,8 @@ describe("MirrorOracle.submit: the same bytes at home and away", () => {
   it("R6 R7 stores what the home stores, whoever reports, abstains, flags or is stored", async () => {
     const { suite, mirror } = await deploy();
     const { topicHash } = suite.oracle.interface.getEvent("ScoreUpdated");
+    // Only the home has a ledger, and keeps the forecasts for it.
+    const forecasts = suite.oracle.interface.getEvent("ForecastsCommitted").topicHash;
     let stored = 0;
     for (let round = 0; round < 24; ++round) {
       // Taken from a hash, so that every run is the same; each market's mask, members and entries differ.
@@ -88,7 +90,7 @@ describe("MirrorOracle.submit: the same bytes at home and away", () => {
       });
       const marketMask = BigInt((draw("mask") % 7) + 1);
       const sent = await report(suite, { members, entry, marketMask });
-      const home = await outcomeOf(suite.oracle.submit(sent));
+      const home = (await outcomeOf(suite.oracle.submit(sent))).filter((log) => !log.startsWith(forecasts));
       expect(await outcomeOf(mirror.oracle.submit(sent)), `round ${round}`).to.deep.equal(home);
       stored += home.filter((log) => log.startsWith(topicHash)).length;
       await nextRound(suite);

@@ -36,7 +36,7 @@ export const UPDATE_CAP_GAS = 400_000n;
 export const WITNESS_GAS = 200_000n;
 export const FIX_GAS = 250_000n;
 /** The ledger's dearest call: a settlement that walks through 100 rounds of a feed. */
-export const SETTLE_GAS = 1_400_000n;
+export const SETTLE_GAS = 1_450_000n;
 
 const floorsAbi = new Abi([
   "function FREEZE_GAS() view returns (uint256)",

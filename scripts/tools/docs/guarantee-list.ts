@@ -32,7 +32,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`PackedScore`",
   ],
   R8: [
-    "In steady state a report writes one storage slot per market.",
+    "In steady state a report writes one storage slot per market, and one for the round's forecasts.",
     "`PackedScore`: the whole record has 256 bits",
   ],
   R9: [

@@ -7,7 +7,7 @@ import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import type { RunningNode } from "../../../committee/node/running-node.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
-import { GATE_MEMBERS, aGate, readRefusal } from "../../fixtures/aGate.ts";
+import { aGate, readRefusal } from "../../fixtures/aGate.ts";
 import type { Gate } from "../../fixtures/aGate.ts";
 import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";

@@ -15,8 +15,9 @@ describe("The committee as the page tells it", () => {
       .map((member) => ({ round, member, digest: "0x", payload: "" }));
   /** A ledger that judged 4 forecasts of everybody, each with an error of a half. */
   const standing = ledgerAbi.encodeFunctionResult("standingOf", [[1, 0, 0, 0, 4, 4, 0, 100_000_000]]);
-  const call = (): Promise<Hex> => {
-    const answers = ROSTER.members.map(() => [true, standing]);
+  const call = (_: Hex, data: Hex): Promise<Hex> => {
+    const [calls] = multicallAbi.decodeFunctionData("aggregate3", data) as unknown as [readonly unknown[]];
+    const answers = calls.map(() => [true, standing]);
     return Promise.resolve(multicallAbi.encodeFunctionResult("aggregate3", [answers]) as Hex);
   };
 

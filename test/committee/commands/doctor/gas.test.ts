@@ -41,9 +41,9 @@ describe("The gas money that a node needs", () => {
       roundLength: 3_600n,
     } as unknown as Roster;
     const need = await costOfReports(roster, 1, rpc, signal);
-    // 151,300 gas, 4 gwei, 720 rounds, a seventh.
+    // 135,900 gas, 4 gwei, 720 rounds, a seventh.
     expect(await moneyOf(gasKey(0).key, rpc, signal, need).catch(String)).to.match(
-      /is empty: send it some of the chain's currency; 30 days of reports cost about 0\.062 at the present 4 gwei$/,
+      /is empty: send it some of the chain's currency; 30 days of reports cost about 0\.056 at the present 4 gwei$/,
     );
   });
 });
