@@ -1,5 +1,5 @@
 import type { MarketState, PageState } from "../committee/page/types.ts";
-import { listNames, percent } from "./format.ts";
+import { listNames } from "./format.ts";
 
 type Moment = Pick<PageState, "committee"> & { readonly now: number };
 
@@ -36,15 +36,6 @@ export function isAtRisk(market: MarketState, props: Moment): boolean | null {
   if (level !== null) return riskBps >= level;
 
   return riskBps < LOW_BPS ? false : null;
-}
-
-/** Why a market is at risk. Its score may be below the level, since the spread counts too. */
-export function levelInWords(market: MarketState): string {
-  const level = levelOf(market) ?? 0;
-  const { scoreBps = 0, spreadBps = 0 } = market.score ?? {};
-  const from = `At risk from ${percent(level)}.`;
-
-  return scoreBps >= level ? from : `With the nodes' spread it is ${percent(scoreBps + spreadBps)}. ${from}`;
 }
 
 /** The lent assets that nobody can borrow because of these markets' rungs; null where there are none. */

@@ -1,10 +1,11 @@
 import { render } from "preact";
-import type { ComponentChildren, FunctionComponent } from "preact";
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Account } from "./account.tsx";
 import { isOutdated, useNode, useRun, useTitle } from "./feeds.ts";
 import type { Feed, Shown } from "./feeds.ts";
 import { span, utc } from "./format.ts";
+import { loadOnVisit } from "./load-on-visit.tsx";
 import { InterruptedPayment } from "./open-payments.tsx";
 import { PlayerBar, Story } from "./replay.tsx";
 import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
@@ -165,28 +166,6 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
       return isCrisis ? <Story {...shown} /> : <Votes {...shown} />;
   }
 }
-
-type Tab = FunctionComponent<Shown & { readonly id: string }>;
-
-/** A tab whose code is loaded on the first visit, so that a voter on a slow phone does not wait for it. */
-const loadOnVisit =
-  (load: () => Promise<Tab>): Tab =>
-  (props) => {
-    const [loaded, setLoaded] = useState<{ readonly Screen: Tab } | "failed" | null>(null);
-
-    useEffect(() => {
-      load()
-        .then((Screen) => ({ Screen }))
-        .then(setLoaded, () => {
-          setLoaded("failed");
-        });
-    }, []);
-
-    if (loaded === "failed")
-      return <Alert>This tab could not be loaded from the node. Reload the page.</Alert>;
-
-    return loaded && <loaded.Screen {...props} />;
-  };
 
 const Markets = loadOnVisit(async () => (await import("./markets/screen.tsx")).Markets);
 const MyLoan = loadOnVisit(async () => (await import("./loan/screen.tsx")).LoanScreen);

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { NamedAsset, TimelineEntry, TimelineState } from "../committee/page/timeline/types.ts";
+import { Fold } from "./chart.tsx";
 import { ask, wordsOf } from "./feeds.ts";
 import { moment, withNames } from "./format.ts";
 import { TransactionLink } from "./transaction-link.tsx";
@@ -9,6 +10,8 @@ const MORE_ROWS = 30;
 const MOST_ROWS = 1_000;
 const ANSWER_MS = 15_000;
 const POLL_MS = 10_000;
+const LEAST_GROUPED = 5;
+const GROUP_S = 3_600;
 
 const AUTHORS: Readonly<Record<TimelineEntry["by"], string>> = {
   steward: "the steward",
@@ -19,6 +22,8 @@ const AUTHORS: Readonly<Record<TimelineEntry["by"], string>> = {
   canceller: "the canceller",
   dao: "the DAO",
   admin: "an admin",
+  liquidator: "liquidators",
+  pool: "the pool",
 };
 
 interface Props {
@@ -74,16 +79,18 @@ function Entries({
   return (
     <>
       <ol>
-        {state?.entries.map(({ id, time, by, action, reason, txHash }) => (
-          <li key={id}>
-            <span class="soft">
-              {moment(time)}, by {AUTHORS[by]}
-            </span>
-            <strong>{withNames(action, {})}</strong>
-            <span>{withNames(reason, {})}</span>
-            {txHash !== null && <TransactionLink chainId={chainId} txHash={txHash} />}
-          </li>
-        ))}
+        {groupSetup(state?.entries ?? []).map((group) =>
+          group.length < LEAST_GROUPED ? (
+            group.map((entry) => <Entry key={entry.id} {...entry} chainId={chainId} />)
+          ) : (
+            <Setup
+              key={group[0].id}
+              entries={group}
+              isCut={hasOlder && group.at(-1) === state?.entries.at(-1)}
+              chainId={chainId}
+            />
+          ),
+        )}
       </ol>
       <p class="soft" role="status">
         {trouble === null ? describeCompleteness(state) : `This list may be out of date. ${trouble}`}
@@ -109,12 +116,68 @@ function Entries({
   );
 }
 
+const Entry = ({ time, by, action, reason, txHash, chainId }: TimelineEntry & Pick<Props, "chainId">) => (
+  <li>
+    <span class="soft">
+      {moment(time)}, by {AUTHORS[by]}
+    </span>
+    <strong>{withNames(action, {})}</strong>
+    <span>{withNames(reason, {})}</span>
+    {txHash !== null && <TransactionLink chainId={chainId} txHash={txHash} />}
+  </li>
+);
+
+type Group = [TimelineEntry, ...TimelineEntry[]];
+
+/** A deployment is dozens of settings by an admin within an hour. What stops or reopens an asset is never folded away. */
+function groupSetup(entries: readonly TimelineEntry[]): Group[] {
+  const isSetting = ({ by, kind }: TimelineEntry): boolean => by === "admin" && kind !== "rung";
+  const groups: Group[] = [];
+
+  for (const entry of entries) {
+    const group = groups.at(-1);
+    const joins =
+      group !== undefined && isSetting(entry) && isSetting(group[0]) && group[0].time - entry.time < GROUP_S;
+
+    if (joins) group.push(entry);
+    else groups.push([entry]);
+  }
+
+  return groups;
+}
+
+interface SetupProps extends Pick<Props, "chainId"> {
+  readonly entries: Group;
+  /** Whether older ones of the group may follow. */
+  readonly isCut: boolean;
+}
+
+const Setup = ({ entries, isCut, chainId }: SetupProps) => (
+  <li>
+    <span class="soft">{moment(entries[0].time)}, by an admin</span>
+    <Fold
+      title={`${isCut ? "At least " : ""}${entries.length} settings within an hour, without a known vote`}
+    >
+      {() => (
+        <ol>
+          {entries.map((entry) => (
+            <Entry key={entry.id} {...entry} reason="" chainId={chainId} />
+          ))}
+        </ol>
+      )}
+    </Fold>
+  </li>
+);
+
 function describeCompleteness(state: TimelineState | null): string {
   if (state === null) return "Reading what was done…";
   if (state.completeSince === null)
     return "This node has not read all of the chain, so actions may be missing.";
 
-  return `${state.entries.length === 0 ? "Nothing" : "Complete"} since ${moment(state.completeSince)}.`;
+  const { completeSince, losses = [] } = state;
+  const isLong = losses.some(({ since }) => since > completeSince);
+
+  return `${state.entries.length === 0 ? "Nothing" : "Complete"} since ${moment(state.completeSince)}.${isLong ? " Liquidations and write-offs are complete for 30 days." : ""}`;
 }
 
 /** It also asks again by itself, because older entries arrive while the node reads back. */

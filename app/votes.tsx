@@ -1,16 +1,17 @@
 import type { VoteState } from "../committee/page/types.ts";
-import { isAtRisk } from "./at-risk.ts";
 import { hasPassed, isDraft } from "./count.ts";
 import { Badge, Quorum } from "./decision.tsx";
 import { isOutdated } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
-import { AtRisk } from "./markets-at-risk.tsx";
+import { loadOnVisit } from "./load-on-visit.tsx";
 import { useOwnVote } from "./own-vote.ts";
 import { isOpen } from "./standing.ts";
 import { FoldedTerms } from "./terms.tsx";
 import { findScales } from "./vote-view/bars.ts";
 import { describeVote } from "./vote-view/describe.ts";
 import type { VoteContext } from "./vote-view/describe.ts";
+
+const Verdicts = loadOnVisit(async () => (await import("./markets/headline.tsx")).Verdicts);
 
 export function Votes(shown: Shown) {
   const { state, now, player } = shown;
@@ -33,10 +34,6 @@ export function Votes(shown: Shown) {
     </ul>
   );
 
-  // A market at risk matters more than the votes that have ended, and a calm one less.
-  const isAnyAtRisk = state.markets.some((market) => isAtRisk(market, { ...state, now }));
-  const markets = <AtRisk {...state} now={now} />;
-
   const none = missingVotes === undefined ? "No vote is open" : "No open vote was found";
   return (
     <>
@@ -54,7 +51,7 @@ export function Votes(shown: Shown) {
           {drawCards(passed)}
         </section>
       )}
-      {isAnyAtRisk && markets}
+      {state.markets.length > 0 && <Verdicts {...shown} id="" />}
       {over.length > 0 && (
         <details open={open.length === 0}>
           <summary>
@@ -63,7 +60,6 @@ export function Votes(shown: Shown) {
           {drawCards(over)}
         </details>
       )}
-      {!isAnyAtRisk && markets}
       <FoldedTerms of={all.flatMap(({ does }) => does)} />
     </>
   );

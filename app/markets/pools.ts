@@ -6,7 +6,12 @@ import type {
   ReserveState,
   Trend,
 } from "../../committee/page/dashboard/types.ts";
-import type { Restriction, TimelineEntry, TimelineState } from "../../committee/page/timeline/types.ts";
+import type {
+  PoolLosses,
+  Restriction,
+  TimelineEntry,
+  TimelineState,
+} from "../../committee/page/timeline/types.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { isAddress, withNames } from "../format.ts";
@@ -32,6 +37,8 @@ export interface PoolView {
   /** Those that are older than a month, on assets that no longer matter. */
   readonly settled: readonly Restriction[];
   readonly lastAction: TimelineEntry | undefined;
+  /** Undefined if they are unknown. */
+  readonly losses: PoolLosses | undefined;
 }
 
 export interface AssetView {
@@ -77,7 +84,10 @@ export function listPools(sources: Sources): PoolView[] {
       restrictions: all?.filter((one) => !isSettled(one, overview, sources)) ?? null,
       settled: all?.filter((one) => isSettled(one, overview, sources)) ?? [],
       lastAction:
-        timeline?.completeSince == null ? undefined : timeline.entries.find((one) => one.pool === address),
+        timeline?.completeSince == null
+          ? undefined
+          : timeline.entries.find(({ pool, by }) => pool === address && by !== "liquidator" && by !== "pool"),
+      losses: timeline?.losses?.find((one) => one.pool === address),
     };
 
     return {

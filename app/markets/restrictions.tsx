@@ -74,16 +74,30 @@ function List({ restrictions, ...shared }: Props & { readonly restrictions: read
   );
 }
 
+/** After a later step, the title has another figure than the first transaction, so that one's own is named. */
+function describeCause({ by, action, reason }: TimelineEntry, latest: TimelineEntry | undefined): string {
+  if (latest !== undefined) return `First step: ${withNames(`${action} ${reason}`, {})}`;
+
+  return `${by === "guardian" ? "At that time: " : ""}${withNames(reason, {})}`;
+}
+
 function Item({ chainId, now, ...restriction }: Restriction & Pick<Props, "chainId" | "now">) {
-  const { title, cause, ending } = restriction;
+  const { title, cause, latest, ending } = restriction;
 
   return (
     <li class={isStop(restriction) ? "caution" : "first"}>
       <b>{withNames(title, {})}</b>
+      {latest !== undefined && (
+        <p>
+          Latest step, {span(Math.max(0, now - latest.time))} ago:{" "}
+          {withNames(`${latest.action} ${latest.reason}`, {})}{" "}
+          {latest.txHash !== null && <TransactionLink chainId={chainId} txHash={latest.txHash} />}
+        </p>
+      )}
       <p>
         {cause === null
           ? "This node's timeline does not say when or why it began."
-          : `Since ${utc(cause.time)} (${span(Math.max(0, now - cause.time))}). ${cause.by === "guardian" ? "At that time: " : ""}${withNames(cause.reason, {})}`}{" "}
+          : `Since ${utc(cause.time)} (${span(Math.max(0, now - cause.time))}). ${describeCause(cause, latest)}`}{" "}
         {withNames(ending.sentence, {})}{" "}
         {ending.vote && <a href={`#/vote/${ending.vote.marketId}`}>Open that vote</a>}
       </p>

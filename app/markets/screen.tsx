@@ -1,90 +1,32 @@
-import type { DashboardState } from "../../committee/page/dashboard/types.ts";
-import type { TimelineState } from "../../committee/page/timeline/types.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { Acts } from "../acts.tsx";
-import { Fold } from "../chart.tsx";
-import { isOutdated, useRoute, useTitle } from "../feeds.ts";
-import type { Player, Shown } from "../feeds.ts";
-import { count, withNames } from "../format.ts";
-import { pastOf } from "../run.ts";
+import { useTitle } from "../feeds.ts";
+import type { Shown } from "../feeds.ts";
 import { Terms } from "../terms.tsx";
 import { Timeline } from "../timeline.tsx";
 import { AssetCard } from "./asset-card.tsx";
 import { AssetPage, PoolScoresPage } from "./asset-page.tsx";
+import { Headline, WithPools, namePool } from "./headline.tsx";
+import type { Pools } from "./headline.tsx";
 import { compareLevels, rateAsset } from "./levels.ts";
-import { KINDS, listPools } from "./pools.ts";
-import type { PoolView, Sources } from "./pools.ts";
+import { Lost, hasLost } from "./lost.tsx";
+import { KINDS } from "./pools.ts";
+import type { PoolView } from "./pools.ts";
 import { Restrictions } from "./restrictions.tsx";
 import { StoppedLoans } from "./score.tsx";
 import { Stake } from "./stake.tsx";
 import { judgePool } from "./verdict.ts";
 import type { Situation, Verdict } from "./verdict.ts";
-import { nameRisk, summarizeRestrictions } from "./words.ts";
+import { nameRisk } from "./words.ts";
 
 type Props = Shown & { readonly id: string };
 
-export const Markets = (props: Props) =>
-  props.player === null ? (
-    <NodeMarkets {...props} />
-  ) : (
-    <Screen
-      {...props}
-      dashboard={recallTrends(props.player, props.state.markets)}
-      timeline={null}
-      isLoading={false}
-    />
-  );
+export const Markets = (props: Props) => (
+  <WithPools {...props}>{(pools) => <Screen {...props} {...pools} />}</WithPools>
+);
 
-/** The last figures stay when a route fails, because they carry their time. Restrictions do not, so they become unknown. */
-function NodeMarkets(props: Props) {
-  const dashboard = useRoute<DashboardState>("/api/dashboard");
-  const timeline = useRoute<TimelineState>("/api/timeline");
-  const isLoading = [dashboard, timeline].some(({ answer, trouble }) => answer === null && trouble === null);
-
-  return (
-    <Screen
-      {...props}
-      dashboard={dashboard.answer}
-      timeline={timeline.trouble === null ? timeline.answer : null}
-      isLoading={isLoading}
-    />
-  );
-}
-
-const HOUR = 3_600;
-const TREND_HOURS = 72;
-
-/** A run skips quiet hours, so each hour takes the last round before it. */
-function recallTrends({ run, at }: Player, markets: readonly MarketState[]): DashboardState {
-  const now = run.hours[at]?.hour ?? 0;
-
-  const trends = markets.map(({ id }) => {
-    const { times, scoresBps, pricesUsd } = pastOf(id, run, at);
-    const findRound = (hoursAgo: number): number =>
-      times.findLastIndex((time) => time <= now - hoursAgo * HOUR);
-    const hourly = Array.from(
-      { length: TREND_HOURS },
-      (_, i) => scoresBps[findRound(TREND_HOURS - 1 - i)] ?? null,
-    );
-
-    // On a run's first day, the change counts from its start.
-    return [id, { scoresBps: hourly, dayAgoUsd: pricesUsd[Math.max(0, findRound(24))] ?? null }] as const;
-  });
-
-  return { pools: [], trends: Object.fromEntries(trends) };
-}
-
-function Screen({
-  id,
-  dashboard,
-  timeline,
-  isLoading,
-  ...shown
-}: Props & Omit<Sources, "markets" | "now"> & { readonly isLoading: boolean }) {
-  const { state, now, player } = shown;
-  const situation = { ...state, now, isOutdated: isOutdated(shown), isRecording: player !== null };
-  const pools = listPools({ markets: state.markets, dashboard, timeline, now });
-  const newestId = timeline?.entries[0]?.id ?? "";
+function Screen({ id, pools, situation, newestId, isLoading, ...shown }: Props & Pools) {
+  const { state, player } = shown;
 
   const isNamed = (market: MarketState): boolean => encodeURIComponent(market.id) === id;
   const whole = pools.find(({ scores }) => scores.some(isNamed));
@@ -140,21 +82,19 @@ interface PoolProps {
 }
 
 function Pool({ pool, verdict, situation, chainId, isNamed }: PoolProps) {
-  const { overview, address = "" } = pool;
+  const { overview } = pool;
   const assets = pool.assets
     .map((asset) => ({ asset, level: rateAsset(pool, asset, situation) }))
     .sort(
       (a, b) =>
         compareLevels(a.level, b.level) || (b.asset.loans?.backedUsd ?? 0) - (a.asset.loans?.backedUsd ?? 0),
     );
+  const lost = <Lost pool={pool} now={situation.now} />;
 
   return (
     <div class="pool">
-      <Headline
-        {...verdict}
-        name={isNamed ? withNames(`${overview?.title ?? "Pool"} ${address}`, {}) : null}
-        pool={pool}
-      />
+      <Headline {...verdict} name={isNamed ? namePool(pool) : null} pool={pool} />
+      {!situation.isRecording && hasLost(pool) && lost}
       {!situation.isRecording && (
         <div class="pair">
           {overview && <Stake pool={pool} overview={overview} moment={situation} />}
@@ -168,6 +108,7 @@ function Pool({ pool, verdict, situation, chainId, isNamed }: PoolProps) {
           />
         </div>
       )}
+      {!situation.isRecording && !hasLost(pool) && lost}
       <StoppedLoans markets={pool.assets.flatMap(({ markets }) => markets)} />
       <ul class="assets">
         {assets.map(({ asset }) => (
@@ -175,38 +116,6 @@ function Pool({ pool, verdict, situation, chainId, isNamed }: PoolProps) {
         ))}
       </ul>
     </div>
-  );
-}
-
-const SIGNS = { danger: "■", unknown: "?", caution: "▲", calm: "○" } as const;
-/** More would push the dollars off a phone's first screen. */
-const FIRST_FINDINGS = 2;
-
-function Headline({
-  level,
-  title,
-  findings,
-  name,
-  pool,
-}: Verdict & { readonly name: string | null; readonly pool: PoolView }) {
-  const more = findings.slice(FIRST_FINDINGS);
-
-  return (
-    <section class={`headline ${level}`}>
-      {name !== null && <p class="small">{name}</p>}
-      <h2>
-        <span aria-hidden="true">{SIGNS[level]}</span> {title}
-      </h2>
-      <p>{findings.slice(0, FIRST_FINDINGS).join(" ")}</p>
-      {more.length > 0 && (
-        <Fold title={count(more.length, "more finding")}>{() => <p>{more.join(" ")}</p>}</Fold>
-      )}
-      <ul class="chips" aria-label="Restrictions in short">
-        {summarizeRestrictions(pool).map((words) => (
-          <li key={words}>{withNames(words, {})}</li>
-        ))}
-      </ul>
-    </section>
   );
 }
 

@@ -16,6 +16,8 @@ import {
   rateScore,
 } from "./levels.ts";
 import type { Level, Moment } from "./levels.ts";
+import { addAge, findLosses } from "./loss-findings.ts";
+import type { Finding } from "./loss-findings.ts";
 import { NOTABLE_DEBT, backsMuch, holdsMuch } from "./pools.ts";
 import type { AssetView, PoolView } from "./pools.ts";
 import { describeShare, nameSome } from "./words.ts";
@@ -33,8 +35,6 @@ export interface Situation extends Moment {
   readonly isRecording: boolean;
 }
 
-type Finding = readonly [Level, string];
-
 const TITLES: Readonly<Record<Level, string>> = {
   danger: "The pool is in danger",
   unknown: "The pool's risk is unknown",
@@ -42,8 +42,6 @@ const TITLES: Readonly<Record<Level, string>> = {
   calm: "The pool is calm",
 };
 
-/** A share of the pool's debt. It is also the loss that the example guardian acts on. */
-const NOTABLE_LOSS = 0.001;
 /** A pool is read once a minute. */
 export const OLD_READING_S = 600;
 /** Of a reserve's supply. */
@@ -55,11 +53,11 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
       ? [["unknown", "This page gets no news from the node or the chain."] as const]
       : []),
     ...findAlerts(pool, situation),
-    ...findFalls(pool),
-    ...findLosses(pool),
+    ...addAge(findFalls(pool), pool.overview?.totals.last, situation),
+    ...findLosses(pool, situation),
     ...findStops(pool, situation),
     ...findScores(pool, situation),
-    ...findStrains(pool),
+    ...addAge(findStrains(pool), pool.overview?.totals.last, situation),
     ...(situation.isRecording ? [] : findGaps(pool, situation)),
   ].sort(([a], [b]) => compareLevels(a, b));
 
@@ -135,34 +133,6 @@ function findFalls(pool: PoolView): Finding[] {
       ],
     ];
   });
-}
-
-function findLosses({ overview }: PoolView): Finding[] {
-  const figures = overview?.loans.last;
-  if (figures == null) return [];
-
-  const { debtUsd, dueUsd, badDebtUsd, oldBadDebtUsd, falls } = figures;
-  const newUsd = badDebtUsd - oldBadDebtUsd;
-  const findings: Finding[] = [];
-
-  if (badDebtUsd > NOTABLE_LOSS * debtUsd) {
-    const isGrave = newUsd > NOTABLE_LOSS * debtUsd || badDebtUsd > NOTABLE_DEBT * debtUsd;
-    findings.push([
-      isGrave ? "danger" : "caution",
-      `${usd(badDebtUsd)} of debt is not covered by collateral.`,
-    ]);
-  }
-  if (dueUsd > NOTABLE_DEBT * debtUsd)
-    findings.push(["danger", `${usd(dueUsd)} of debt can be liquidated now.`]);
-
-  const [least] = falls;
-  if (least !== undefined && least.badDebtUsd > NOTABLE_DEBT * debtUsd)
-    findings.push([
-      "caution",
-      `A fall of ${percent(least.fallBps)} could leave up to ${usd(least.badDebtUsd)} of bad debt.`,
-    ]);
-
-  return findings;
 }
 
 function findStops({ assets, restrictions }: PoolView, { now }: Situation): Finding[] {

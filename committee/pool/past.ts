@@ -68,7 +68,7 @@ export class Past {
    * BLOCK_MISSING if the contract has an event between `fromBlock` and that block all the same.
    */
   async existed(contract: Hex, number: bigint, fromBlock: bigint, signal: AbortSignal): Promise<boolean> {
-    if ((await this.#codeOf(contract, number, signal)) !== "0x") return true;
+    if ((await this.#codeOf(contract, quantity(number), signal)) !== "0x") return true;
     const events = { address: [contract], topics: [] };
     for await (const { logs } of readStretches(this.#rpc, events, fromBlock, number, signal)) {
       if (logs.length > 0)
@@ -83,7 +83,7 @@ export class Past {
       const answer = await this.#ask("eth_call", params, signal);
       if (answer !== "0x") return answer as Hex;
       // Multicall3 is younger than the block, as on a chain for which the committee has deployed it.
-      const code = await this.#codeOf(to, this.#head.number, signal);
+      const code = await this.#codeOf(to, "latest", signal);
       return (await this.#ask("eth_call", [...params, { [to]: { code } }], signal)) as Hex;
     };
     const { reader } = this.#now;
@@ -98,9 +98,9 @@ export class Past {
   }
 
   /** A failure is kept too, so that a vault's many markets wait for it once. */
-  #codeOf(contract: Hex, number: bigint, signal: AbortSignal): Promise<unknown> {
-    const key = `${contract} ${number}`;
-    const code = this.#codes.get(key) ?? this.#ask("eth_getCode", [contract, quantity(number)], signal);
+  #codeOf(contract: Hex, block: string, signal: AbortSignal): Promise<unknown> {
+    const key = `${contract} ${block}`;
+    const code = this.#codes.get(key) ?? this.#ask("eth_getCode", [contract, block], signal);
     this.#codes.set(key, code);
     return code;
   }

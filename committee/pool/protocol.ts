@@ -7,6 +7,7 @@ import type { Cash } from "./cash.ts";
 import type { Controls } from "./controls.ts";
 import type { Gauge } from "./gauge.ts";
 import type { CallRules } from "./liquidators.ts";
+import type { Losses } from "./losses.ts";
 import type { FindTerms } from "./probes.ts";
 import type { OpenPool } from "./reader.ts";
 import type { ReadUsage } from "./usage.ts";
@@ -49,6 +50,8 @@ export interface Protocol {
   readonly readSettledLoss?: ReadSettledLoss;
   /** Without it the timeline lacks what admins change in the pool, and the restrictions are unknown. */
   readonly controls?: Controls;
+  /** Without it the page says that the pool's liquidations and write-offs are unknown. */
+  readonly losses?: Losses;
 }
 
 export interface ProtocolWords {

@@ -1,4 +1,5 @@
 import type { SQLInputValue, SQLOutputValue } from "node:sqlite";
+import { LOSSES_SCHEMA, LossTable } from "./losses.ts";
 
 type Query = (sql: string, ...values: readonly SQLInputValue[]) => Record<string, SQLOutputValue>[];
 
@@ -16,6 +17,7 @@ const SCHEMA = [
    ) STRICT, WITHOUT ROWID`,
   "CREATE INDEX IF NOT EXISTS timeline_values_ids ON timeline_values (id)",
   "CREATE TABLE IF NOT EXISTS timeline_progress (id INTEGER PRIMARY KEY CHECK (id = 0), json TEXT NOT NULL) STRICT",
+  ...LOSSES_SCHEMA,
 ];
 
 export interface Indexed {
@@ -53,10 +55,12 @@ const END = "~";
 
 /** The timeline's part of the store. Every method throws StoreError. */
 export class TimelineTables<Entry extends Indexed> {
+  readonly losses: LossTable;
   readonly #query: Query;
   readonly #unsynced: (write: () => void) => void;
 
   constructor(query: Query, unsynced: (write: () => void) => void) {
+    this.losses = new LossTable(query);
     this.#query = query;
     this.#unsynced = unsynced;
 
@@ -102,6 +106,7 @@ export class TimelineTables<Entry extends Indexed> {
   /** Alerts stay, because they cannot be read again. */
   removeBlocks(first: number, last = Number.MAX_SAFE_INTEGER): void {
     this.#query("DELETE FROM timeline WHERE block BETWEEN ? AND ? AND tx IS NOT NULL", first, last);
+    this.losses.removeBlocks(first, last);
   }
 
   saveProgress(json: string): void {
@@ -159,6 +164,14 @@ export class TimelineTables<Entry extends Indexed> {
       WHERE setting = ?1 AND former >= ?2 AND value < ?2 ORDER BY timeline_values.id DESC LIMIT 1`;
 
     return this.#readEntries(sql, setting, level)[0];
+  }
+
+  /** The newest entry that changed a setting. */
+  findLatestChange(setting: string): Entry | undefined {
+    const sql = `SELECT json FROM timeline_values JOIN timeline USING (id)
+      WHERE setting = ? AND former IS NOT value ORDER BY timeline_values.id DESC LIMIT 1`;
+
+    return this.#readEntries(sql, setting)[0];
   }
 
   listSettings(prefix: string): string[] {

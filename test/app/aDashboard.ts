@@ -1,7 +1,17 @@
 import { toBeHex } from "ethers";
 import type { Hex } from "../../committee/lib/hex.ts";
-import type { DashboardState, LoanFigures, ReserveState } from "../../committee/page/dashboard/types.ts";
-import type { Restriction, TimelineEntry, TimelineState } from "../../committee/page/timeline/types.ts";
+import type {
+  DashboardState,
+  LoanFigures,
+  ReserveState,
+  Totals,
+} from "../../committee/page/dashboard/types.ts";
+import type {
+  LossSum,
+  Restriction,
+  TimelineEntry,
+  TimelineState,
+} from "../../committee/page/timeline/types.ts";
 import type { MarketState, PageState } from "../../committee/page/types.ts";
 import { aMarket, aState } from "./aState.ts";
 
@@ -20,6 +30,7 @@ export interface Changes {
   /** Of WETH, which is the first market. */
   readonly market?: Partial<MarketState>;
   readonly reserve?: Partial<ReserveState>;
+  readonly totals?: Partial<Totals & { time: number }>;
   readonly haveTotalsFailed?: boolean;
   readonly scoreBps?: number;
   readonly scoreAge?: number;
@@ -52,6 +63,21 @@ export const aRestriction = (secondsAgo: number, more: Partial<Restriction> = {}
   ending: { sentence: "Only a vote of the DAO ends it.", calls: ["setReserveFreeze(WETH, false)"] },
   ...more,
 });
+
+const NO_LOSS: LossSum = { count: 0, unvalued: 0, amount: 0, cost: 0 };
+
+/** A timeline with one write-off of today, and with liquidations and early repayments. */
+export function someLosses(writeOff: Partial<LossSum>): Partial<TimelineState> {
+  const time = Math.floor(Date.now() / 1_000);
+  const writeOffs = { ...NO_LOSS, count: 1, ...writeOff };
+  const sums = {
+    liquidations: { ...NO_LOSS, count: 12, amount: 1_330_000, cost: 66_500 },
+    repayments: { ...NO_LOSS, count: 7, amount: 200_000, cost: 2_000 },
+  };
+  const span = { pool: POOL, since: time - 3 * DAY, unit: null };
+
+  return { losses: [{ ...span, ...sums, writeOffs, writeOffsOfDay: writeOffs, hours: [{ time, ...sums }] }] };
+}
 
 export function aStuckFeed(): Partial<PageState> {
   const time = Math.floor(Date.now() / 1_000);
@@ -144,7 +170,7 @@ export function someAnswers(changes: Changes = {}): Answers {
     pool: POOL,
     title: "Aave v3 pool",
     totals: {
-      last: { block: 1, time, suppliedUsd: 1e7, borrowedUsd: 3e6, reserves },
+      last: { block: 1, time, suppliedUsd: 1e7, borrowedUsd: 3e6, reserves, ...changes.totals },
       hasFailed: changes.haveTotalsFailed ?? false,
     },
     loans: { last: changes.loans === null ? null : loans, hasFailed: false },

@@ -4,7 +4,7 @@ import { listPools } from "../../app/markets/pools.ts";
 import { judgePool } from "../../app/markets/verdict.ts";
 import type { Verdict } from "../../app/markets/verdict.ts";
 import { chooseChange } from "../../committee/page/dashboard/prices.ts";
-import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers } from "./aDashboard.ts";
+import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers, someLosses } from "./aDashboard.ts";
 import type { Changes } from "./aDashboard.ts";
 
 function judge(changes: Changes, isOutdated = false): Verdict {
@@ -132,6 +132,38 @@ describe("The verdict on a pool", () => {
     ["the last reading of the prices failed", { haveTotalsFailed: true }, "unknown", /no current reading/],
     ["a feed is stuck", { state: aStuckFeed() }, "danger", /trades at USD\s1,700/],
     ["bad debt is new", { loans: { badDebtUsd: 9_000 } }, "danger", /USD 9,000 of debt is not covered/],
+    [
+      "a large write-off is unpaid",
+      { totals: { writtenOffUsd: 221_357 } },
+      "danger",
+      /221,357.*nobody has covered/,
+    ],
+    [
+      "an old, small one is unpaid",
+      { totals: { writtenOffUsd: 9_000 } },
+      "caution",
+      /USD 9,000.*written off/,
+    ],
+    ["only dust is unpaid", { totals: { writtenOffUsd: 90 } }, "calm", /risk is normal/],
+    ["a write-off has no price", { totals: { writtenOffUsd: null } }, "unknown", /may have written off/],
+    [
+      "lenders bore a write-off today",
+      { timeline: someLosses({ amount: 9_000 }) },
+      "danger",
+      /in the last day/,
+    ],
+    [
+      "today's write-off is unvalued",
+      { timeline: someLosses({ unvalued: 1 }) },
+      "unknown",
+      /may have written off/,
+    ],
+    [
+      "bad debt was last seen an hour ago",
+      { loans: { badDebtUsd: 9_000, time: Date.now() / 1_000 - 3_700 } },
+      "danger",
+      /As of 1\sh.* ago: USD 9,000/,
+    ],
     ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],
     ["score and spread reach the alarm level", { scoreBps: 41_00 }, "danger", /alarm level/],
     ["they reach an upper band", { scoreBps: 16_00 }, "caution", /raised/],

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import type { Page } from "playwright-core";
 import type { PageInput } from "../../committee/page/listener.ts";
-import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers } from "./aDashboard.ts";
+import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers, someLosses } from "./aDashboard.ts";
 import type { Changes } from "./aDashboard.ts";
 import { LOOKS, expectUsable, says, textOf, visit } from "./browser.ts";
 
@@ -68,6 +68,38 @@ describe("The tab Markets", () => {
         }
       }));
   }
+
+  it("says on a phone's first screen what was lost, and claims no saving", () => {
+    const timeline = { ...someLosses({ amount: 221_357 }), restrictions: [cut] };
+    const routes = createRoutes({ totals: { writtenOffUsd: 221_357 }, timeline });
+
+    return visit({ path: "markets", routes }, async (page) => {
+      const sums = ["Liquidations: 12", "1.33M", "66.5K (5 %)", "Early repayments: 7", "2K (1 %)"];
+      for (const text of ["is in danger", "nobody has covered it", "LTV cut: WETH", ...sums])
+        await expectOnFirstScreen(page, text);
+
+      await page.getByText("The last 1 hour with any").click();
+      await says(page, "no measured saving");
+      await expectUsable(page);
+    });
+  });
+
+  it("folds a deployment's settings into one row, but never a freeze", () => {
+    const settings = [1, 2, 3, 4, 5, 6].map((i) =>
+      anEntry(HOUR + i, { by: "admin", kind: "setting", action: `Set number ${i}.` }),
+    );
+    const entries = [anEntry(HOUR, { by: "admin" }), ...settings];
+
+    return visit({ path: "markets", routes: createRoutes({ timeline: { entries } }) }, async (page) => {
+      await says(page, "6 settings within an hour");
+      expect(await textOf(page))
+        .to.include("Froze WETH.")
+        .and.not.include("Set number");
+
+      await page.getByText("6 settings within an hour").click();
+      await says(page, "Set number 6.");
+    });
+  });
 
   it("gives an asset a page with its own title, its loans, the reasons of its score, and one time axis", () => {
     const action = "Lowered the LTV of WETH from 81.0 % to 80.0 %.";

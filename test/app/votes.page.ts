@@ -2,6 +2,7 @@ import { expect } from "chai";
 import type { Locator, Page } from "playwright-core";
 import { missingIn } from "../../committee/page/state.ts";
 import type { VoteState } from "../../committee/page/types.ts";
+import { someAnswers } from "./aDashboard.ts";
 import { aMarket, aState, aVote } from "./aState.ts";
 import { LOOKS, expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
 import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
@@ -62,15 +63,23 @@ describe("What a voter is told", () => {
     });
   });
 
-  it("is that a market is at risk only from its alarm level on, and not that all is well without a score", async () => {
+  it("is the verdict of the tab Markets", async () => {
     const cases = [
-      [{ alarmBps: 3_521, tightensFromBps: 600 }, "No market's score is at its alarm level"],
-      [{ alarmBps: 3_520 }, "Markets at risk now"],
-      [{ rung: "frozen" }, "Markets at risk now"],
-      [{ score: null }, "The risk of 1 of 1 markets cannot be judged"],
+      [{}, "The pool is calm"],
+      [{ reserve: { changeBps: -15_00 } }, "The pool is in danger"],
+      [{ market: { score: null } }, "The pool's risk is unknown"],
     ] as const;
-    for (const [more, words] of cases)
-      await visit({ routes: stateOf(aState({ markets: [aMarket(more)] })) }, (page) => says(page, words));
+
+    for (const [changes, words] of cases) {
+      const { state, dashboard, timeline } = someAnswers(changes);
+      const routes = {
+        ...stateOf(state),
+        "/api/dashboard": () => Promise.resolve(dashboard),
+        "/api/timeline": () => Promise.resolve(timeline),
+      };
+
+      for (const path of ["", "markets"]) await visit({ path, routes }, (page) => says(page, words));
+    }
   });
 
   it("is not that no vote is open where the node may have missed one", () =>

@@ -1,10 +1,13 @@
 import { expect } from "chai";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { silentLogger } from "../../committee/lib/logger.ts";
+import { openDashboard } from "../../committee/page/dashboard/routes.ts";
 import { createPoolReaders } from "../../committee/pool/pools.ts";
 import { PROTOCOLS, findPool } from "../../committee/pool/protocols.ts";
 import { flagWriteOffs } from "../../scripts/assess/chain/write-offs.ts";
+import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimelineReader.ts";
 import { NEVER, aBorrowerStore } from "../committee/pool/aLendingPool.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { aConfig } from "../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../fixtures/committee/hardhatEndpoint.ts";
 import { describeRows } from "./suite.ts";
@@ -54,6 +57,35 @@ async function expectBadDebt(guarded: GuardedPool, figures: Partial<typeof NOTHI
   expect(shown.isFlagged, "assess flags it").to.equal(expected.uncovered + expected.settled > 0);
 }
 
+/** What the page shows: the timeline's sums and entries, and what the tab Markets calls unpaid. Null for a reader without them. */
+async function readPage({ connection, pool: { address }, multicall }: GuardedPool) {
+  const pool = lowerHex(address);
+  const rpc = hardhatRpc(connection.provider);
+  const at = { reader: rpc, multicall, blockHash: (await rpc.head(NEVER)).hash, signal: NEVER };
+  const { protocol } = (await findPool(pool, at))!;
+  if (PROTOCOLS[protocol].losses === undefined) return null;
+
+  const pools = aPoolConfig(pool, protocol);
+  const timeline = await aTimelineReader(connection, { pools });
+  const { losses, entries } = await timeline.read("limit=200");
+  await timeline.close();
+
+  const config = aConfig({ chain: { multicall }, pools });
+  const dashboard = openDashboard({
+    config,
+    rpc,
+    store: aBorrowerStore(),
+    log: silentLogger,
+    clock: { now: () => 0 },
+  });
+  const readTotals = async () => (await dashboard.routes["/api/dashboard"]()).pools[0]!.totals.last;
+  await eventually("the totals are read", async () => (await readTotals()) !== null);
+  const { writtenOffUsd } = (await readTotals())!;
+  await dashboard.close();
+
+  return { ...losses![0]!, writtenOffUsd, kinds: entries.map(({ kind }) => kind) };
+}
+
 describeRows("Written-off debt is seen", (open, name) => {
   async function openLoan() {
     const guarded = await open();
@@ -76,6 +108,15 @@ describeRows("Written-off debt is seen", (open, name) => {
     await collateral.liquidate(borrower);
 
     await expectBadDebt(guarded, {});
+
+    const page = await readPage(guarded);
+    if (page === null) return;
+
+    const { count, unvalued, amount, cost } = page.liquidations;
+    expect([count, unvalued, page.writeOffs.count, page.writtenOffUsd]).to.deep.equal([1, 0, 0, 0]);
+    expect(amount).to.be.within(1_000, 1.15 * OWED_USD);
+    expect(cost / amount, "the liquidator's bonus").to.be.within(0.02, 0.16);
+    expect(page.kinds).to.include("liquidation").and.not.include("write-off");
   });
 
   for (const [way, writeOff] of Object.entries<Way<never>>(WRITE_OFFS[name]))
@@ -90,5 +131,13 @@ describeRows("Written-off debt is seen", (open, name) => {
 
       const later = BigInt(await guarded.connection.ethers.provider.getBlockNumber());
       expect((await readBadDebt(guarded, later)).settled, "in later blocks").to.equal(0);
+
+      const page = await readPage(guarded);
+      if (page === null) return;
+
+      const { uncovered = 0, settled = uncovered } = figures;
+      expect(page.writtenOffUsd, "unpaid on Markets").to.be.closeTo(Math.round(uncovered), 1);
+      expect(Math.round(page.writeOffs.amount), "in the timeline").to.be.closeTo(Math.round(settled), 1);
+      expect(page.kinds.includes("write-off")).to.equal(settled > 0);
     });
 });

@@ -57,7 +57,12 @@ export async function readTotals(deps: TotalsDeps, block: Block, at: PinnedReade
     priced.map((listing) => readReserve(deps, listing, listing.ownPrice * usdPerUnit || NaN, block, at)),
   );
 
+  const writeOffs = (listings.writeOffs ?? []).map(({ asset, tokens, usd }) =>
+    tokens === undefined ? usd : tokens * (reserves.find((one) => one.asset === asset)?.priceUsd ?? NaN),
+  );
+
   return {
+    writtenOffUsd: sumKnown(writeOffs.map(Math.round)),
     suppliedUsd: sumKnown(reserves.map(({ suppliedUsd }) => suppliedUsd)),
     borrowedUsd: sumKnown(reserves.map(({ borrowedUsd }) => borrowedUsd)),
     reserves,

@@ -1,4 +1,4 @@
-import type { PinnedReader } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { printable } from "../../lib/words.ts";
@@ -14,7 +14,9 @@ export type KnownVote = Pick<VoteState, "id" | "governor" | "marketId" | "title"
 /** What is needed to put events into words. */
 export interface DraftDeps {
   readonly at: PinnedReader;
-  readonly rpc: Pick<Rpc, "send">;
+  /** The block of `at`. */
+  readonly head: Block;
+  readonly rpc: Pick<Rpc, "send" | "block">;
   readonly lookups: Lookups;
   readonly markets: readonly ScoredMarket[];
   readonly votes: readonly KnownVote[];

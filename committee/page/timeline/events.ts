@@ -15,7 +15,10 @@ import {
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { EventArguments, ReadChanges } from "../../pool/controls.ts";
+import type { LossEvent } from "../../pool/losses.ts";
 import { PROTOCOLS, PROTOCOL_NAMES } from "../../pool/protocols.ts";
+import type { ProtocolName } from "../../pool/protocols.ts";
+import { listPoolSources } from "./sources.ts";
 import type { Sources } from "./sources.ts";
 
 export interface ChainLog extends RawLog {
@@ -75,27 +78,38 @@ const decoder = new Interface([]);
 const listKnown = (source: Sources[Hex]): readonly KnownEvent[] =>
   EVENTS[source.role === "pool" ? source.protocol : source.role] ?? [];
 
+const LOSS_EVENTS = new Map(
+  PROTOCOL_NAMES.map((protocol) => [
+    protocol,
+    PROTOCOLS[protocol].losses?.events.map((signature) => toKnown(EventFragment.from(signature))) ?? [],
+  ]),
+);
+
 /** One filter for all contracts. */
-export const toQuery = (sources: Sources): LogQuery => ({
-  address: Object.keys(sources),
-  topics: [
-    [
-      ...new Set(
-        Object.values(sources)
-          .flatMap(listKnown)
-          .map(({ topic }) => topic),
-      ),
-    ],
-  ],
-});
+export function toQuery(sources: Sources, withLosses = true): LogQuery {
+  const pools = withLosses ? listPoolSources(sources) : [];
+  const address = [...Object.keys(sources), ...pools.flatMap(({ lossEmitters = [] }) => lossEmitters)];
+  const known = [
+    ...Object.values(sources).flatMap(listKnown),
+    ...pools.flatMap(({ protocol }) => LOSS_EVENTS.get(protocol) ?? []),
+  ];
+
+  return { address: [...new Set(address)], topics: [[...new Set(known.map(({ topic }) => topic))]] };
+}
+
+export function decodeEvent(log: ChainLog, sources: Sources): DecodedEvent | null {
+  const source = sources[lowerHex(log.address)];
+  const event = source && decode(log, listKnown(source));
+
+  return source && event ? { ...event, log, source } : null;
+}
+
+export const decodeLossEvent = (log: ChainLog, protocol: ProtocolName): LossEvent | null =>
+  decode(log, LOSS_EVENTS.get(protocol) ?? []);
 
 /** Forks index different arguments of one event, so the number of topics must fit too. */
-export function decodeEvent(log: ChainLog, sources: Sources): DecodedEvent | null {
-  const address = lowerHex(log.address);
-  const source = sources[address];
-  if (source === undefined) return null;
-
-  const known = listKnown(source).find(
+function decode(log: ChainLog, events: readonly KnownEvent[]): Omit<DecodedEvent, "log" | "source"> | null {
+  const known = events.find(
     ({ topic, fragment }) =>
       topic === log.topics[0] &&
       fragment.inputs.filter(({ indexed }) => indexed).length === log.topics.length - 1,
@@ -110,5 +124,10 @@ export function decodeEvent(log: ChainLog, sources: Sources): DecodedEvent | nul
       : [[name, type === "address" ? lowerHex(values[place] as string) : values[place]] as const],
   );
 
-  return { log, address, source, name: fragment.name, args: Object.fromEntries(named), readChanges };
+  return {
+    address: lowerHex(log.address),
+    name: fragment.name,
+    args: Object.fromEntries(named),
+    readChanges,
+  };
 }

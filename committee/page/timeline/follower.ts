@@ -11,12 +11,13 @@ import type { HistoryDeps } from "./history.ts";
 import { readLimits } from "./limits.ts";
 import type { NamedLimit } from "./limits.ts";
 import { Lookups } from "./lookups.ts";
+import { summarizeLosses } from "./loss-entries.ts";
 import { listRestrictions } from "./restrictions.ts";
 import type { Tables } from "./rows.ts";
 import { SharedReading } from "./shared-reading.ts";
-import { findSources } from "./sources.ts";
+import { findSources, listEmitters, listPoolSources } from "./sources.ts";
 import type { ScoredMarket, Sources, TimelineConfig } from "./sources.ts";
-import type { TimelineState } from "./types.ts";
+import type { PoolLosses, TimelineState } from "./types.ts";
 
 type Reader = Pick<Rpc, "send" | "block" | "call" | "head">;
 
@@ -39,6 +40,7 @@ const UNVISITED_MS = 60_000;
 const PAST_RETRY_MS = 120_000;
 /** A reading that is further behind the chain says nothing about now. */
 const MOST_LAG_S = 120n;
+const DAY_S = 86_400n;
 
 const waitAtMost = (ms: number, work: Promise<unknown>): Promise<unknown> =>
   Promise.race([work, delay(ms, undefined, { ref: false })]);
@@ -58,6 +60,7 @@ export class TimelineFollower {
   #markets: readonly ScoredMarket[] = [];
   #votes: readonly KnownVote[] = [];
   #head: Block | null = null;
+  #losses: { readonly key: string; readonly all: readonly PoolLosses[] } | null = null;
   #visitedAt = 0;
   #updating: Promise<void> | null = null;
 
@@ -76,7 +79,7 @@ export class TimelineFollower {
 
   async visit(
     markets: readonly ScoredMarket[],
-  ): Promise<Pick<TimelineState, "completeSince" | "restrictions">> {
+  ): Promise<Pick<TimelineState, "completeSince" | "restrictions" | "losses">> {
     this.#visitedAt = this.#deps.clock.now();
     this.#markets = markets;
 
@@ -90,9 +93,11 @@ export class TimelineFollower {
 
     const limits = this.#limits.value;
     const isCurrent = this.#isRecent(this.#newest.value);
+    const completeSince = isCurrent ? this.#history.since : null;
 
     return {
-      completeSince: isCurrent ? this.#history.since : null,
+      completeSince,
+      ...(completeSince !== null && { losses: this.#summarizeLosses(completeSince) }),
       restrictions:
         limits !== null && this.#isRecent(limits.block)
           ? listRestrictions(
@@ -113,6 +118,24 @@ export class TimelineFollower {
     for (const reading of [this.#sources, this.#newest, this.#past, this.#limits]) await reading.running;
   }
 
+  /** Visitors share the sums until the timeline has moved at one of its ends. */
+  #summarizeLosses(since: number): readonly PoolLosses[] {
+    const { hash = "", timestamp = 0n } = this.#newest.value ?? {};
+    const key = `${hash} ${since}`;
+
+    if (this.#losses?.key !== key) {
+      const pools = listPoolSources(this.#sources.value ?? {}).filter(
+        ({ lossEmitters }) => lossEmitters !== undefined,
+      );
+      const all = pools.map(({ pool }) =>
+        summarizeLosses(this.#tables.losses, pool, since, Number(timestamp)),
+      );
+      this.#losses = { key, all };
+    }
+
+    return this.#losses.all;
+  }
+
   async #update(): Promise<void> {
     const head = await this.#deps.rpc.head(AbortSignal.timeout(ANSWER_MS));
 
@@ -130,7 +153,8 @@ export class TimelineFollower {
         STEP_MS,
         readVotes().then((votes) => (this.#votes = votes), this.#warn),
       ),
-      this.#sources.update(marketIds + cancellers.join(), () =>
+      // A pool may list a new market, which then emits its own events.
+      this.#sources.update(`${marketIds} ${cancellers.join()} ${head.timestamp / DAY_S}`, () =>
         findSources(config, this.#markets, cancellers, this.#pin(rpc, head).at),
       ),
     ]);
@@ -141,7 +165,7 @@ export class TimelineFollower {
     const historyDeps = this.#openHistoryDeps(head);
     await waitAtMost(
       STEP_MS,
-      this.#newest.update(head.hash + Object.keys(sources).join(), () =>
+      this.#newest.update(head.hash + listEmitters(sources).join(), () =>
         this.#history.readOn(head, sources, historyDeps).then(() => head),
       ),
     );
@@ -195,15 +219,15 @@ export class TimelineFollower {
     };
   }
 
-  #pin(rpc: Reader, { hash }: Block): DraftDeps {
+  #pin(rpc: Reader, head: Block): DraftDeps {
     const at = {
       reader: rpc,
       multicall: this.#deps.config.chain.multicall,
-      blockHash: hash,
+      blockHash: head.hash,
       signal: this.#stop.signal,
     };
 
-    return { at, rpc, lookups: this.#lookups, markets: this.#markets, votes: this.#votes };
+    return { at, head, rpc, lookups: this.#lookups, markets: this.#markets, votes: this.#votes };
   }
 
   #isRecent(block: Block | null): boolean {

@@ -5,10 +5,14 @@ import type { RawLog } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import { fromJson, toJson } from "../../lib/json.ts";
+import type { StoredLoss } from "../../store/losses.ts";
 import type { DraftDeps } from "./draft.ts";
 import { decodeEvent, toQuery } from "./events.ts";
 import type { ChainLog } from "./events.ts";
+import { LOSS_SECONDS } from "./loss-entries.ts";
+import { describeLosses } from "./losses.ts";
 import type { Row, Tables } from "./rows.ts";
+import { listEmitters } from "./sources.ts";
 import type { Sources } from "./sources.ts";
 import { describeTransaction } from "./transaction.ts";
 
@@ -27,6 +31,14 @@ interface Progress {
   readonly gapEnd?: bigint;
 }
 
+/** What one block adds to the store. */
+interface Described {
+  readonly rows: readonly Row[];
+  readonly losses: readonly StoredLoss[];
+}
+
+const NOTHING: Described = { rows: [], losses: [] };
+
 export interface HistoryDeps {
   readonly rpc: Pick<Rpc, "send" | "block">;
   readonly signal: AbortSignal;
@@ -40,7 +52,7 @@ export interface HistoryDeps {
 export class History {
   readonly #tables: Tables;
   /** Unsettled blocks are read again and again, but described once. */
-  readonly #recent = new Map<string, readonly Row[]>();
+  readonly #recent = new Map<string, Described>();
   #progress: Progress | null;
   #head: Block | null = null;
 
@@ -88,10 +100,11 @@ export class History {
     const unsettled = LogCursor.after(head.number, from).next;
     let position = from;
 
-    const advance = (to: bigint, rows: readonly Row[]): void => {
+    const advance = (to: bigint, { rows, losses }: Described): void => {
       this.#save({ next: to < unsettled ? to + 1n : unsettled }, () => {
         this.#tables.removeBlocks(Number(position), to < head.number ? Number(to) : undefined);
         this.#tables.add(rows);
+        this.#tables.losses.add(losses);
       });
       position = to + 1n;
     };
@@ -105,41 +118,46 @@ export class History {
     )) {
       for (const [block, own] of groupByBlock(logs)) advance(block, await this.#describe(own, sources, deps));
 
-      advance(to, []);
+      advance(to, NOTHING);
       await deps.pause();
     }
 
     this.#head = head;
   }
 
+  /** Losses are read for fewer days than the rest. */
   async readBack(head: Block, oldest: bigint, deps: HistoryDeps): Promise<void> {
-    const isDone = (): boolean => (this.since ?? 0) <= Number(head.timestamp) - YEAR_S;
-    if (this.#progress === null || isDone()) return;
+    await this.#readBackTo(Number(head.timestamp) - LOSS_SECONDS, oldest, true, deps);
+    await this.#readBackTo(Number(head.timestamp) - YEAR_S, oldest, false, deps);
+  }
+
+  async #readBackTo(time: number, oldest: bigint, withLosses: boolean, deps: HistoryDeps): Promise<void> {
+    const isDone = (): boolean => (this.since ?? 0) <= time;
+    // `readOn` may have begun anew, and the losses then come first again.
+    const lacksLosses = !withLosses && (this.since ?? 0) > time + YEAR_S - LOSS_SECONDS;
+    if (this.#progress === null || isDone() || lacksLosses) return;
 
     const { sources, first } = this.#progress;
     /** False if `readOn` has begun anew meanwhile. */
-    const extend = (block: bigint, time: number, rows: readonly Row[]): boolean => {
+    const extend = (block: bigint, firstTime: number, { rows, losses }: Described): boolean => {
       if (this.#progress?.sources !== sources) return false;
 
-      this.#save({ first: block, firstTime: time }, () => {
+      this.#save({ first: block, firstTime }, () => {
         this.#tables.add(rows.map((row) => this.#keepWords(row)));
+        this.#tables.losses.add(losses);
       });
       return !isDone();
     };
 
-    for await (const { logs, from } of readStretchesBack(
-      deps.rpc,
-      toQuery(sources),
-      oldest,
-      first - 1n,
-      deps.signal,
-    )) {
+    const query = toQuery(sources, withLosses);
+    for await (const { logs, from } of readStretchesBack(deps.rpc, query, oldest, first - 1n, deps.signal)) {
       for (const [block, own] of groupByBlock(logs).reverse()) {
-        const rows = await this.#describe(own, sources, deps);
-        if (rows[0] !== undefined && !extend(block, rows[0].entry.time, rows)) return;
+        const described = await this.#describe(own, sources, deps, withLosses);
+        const blockTime = described.rows[0]?.entry.time ?? described.losses[0]?.time;
+        if (blockTime !== undefined && !extend(block, blockTime, described)) return;
       }
 
-      if (!extend(from, await readTime(from, deps), [])) return;
+      if (!extend(from, await readTime(from, deps), NOTHING)) return;
       await deps.pause();
     }
   }
@@ -151,7 +169,9 @@ export class History {
     const next = known === null || known.next > unsettled ? unsettled : known.next;
 
     const isSameChain = head.parentHash === this.#head?.hash || (await this.#isCanonicalBefore(next, deps));
-    const hasNewSource = Object.keys(current).some((address) => !(address in (known?.sources ?? {})));
+    const hasNewSource = !new Set(listEmitters(current)).isSubsetOf(
+      new Set(listEmitters(known?.sources ?? {})),
+    );
     if (known !== null && isSameChain && !hasNewSource && known.first <= next) return { ...known, next };
 
     const progress = {
@@ -185,25 +205,34 @@ export class History {
       : row;
   }
 
-  async #describe(logs: readonly ChainLog[], sources: Sources, deps: HistoryDeps): Promise<readonly Row[]> {
+  async #describe(
+    logs: readonly ChainLog[],
+    sources: Sources,
+    deps: HistoryDeps,
+    withLosses = true,
+  ): Promise<Described> {
     const [{ blockHash, blockNumber, blockTimestamp }] = logs as [ChainLog];
     const key = `${blockHash} ${logs.length}`;
     const known = this.#recent.get(key);
     if (known !== undefined) return known;
 
     await deps.pause();
-    const time = Number(blockTimestamp) || (await readTime(BigInt(blockNumber), deps));
-
-    const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
-    const transactions = [...Map.groupBy(events, ({ log }) => log.transactionHash).values()];
     const draftDeps = deps.getDraftDeps();
+    const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
+    const undated = withLosses ? await describeLosses(logs, events, sources, draftDeps) : [];
+    // Morpho's events are of all its markets.
+    if (events.length + undated.length === 0) return NOTHING;
+
+    const time = Number(blockTimestamp) || (await readTime(BigInt(blockNumber), deps));
+    const transactions = [...Map.groupBy(events, ({ log }) => log.transactionHash).values()];
     const rows = (
       await Promise.all(transactions.map((own) => describeTransaction(own, time, draftDeps)))
     ).flat();
 
     if (this.#recent.size >= MOST_RECENT_BLOCKS) this.#recent.clear();
-    this.#recent.set(key, rows);
-    return rows;
+    const described = { rows, losses: undated.map((loss) => ({ ...loss, time })) };
+    this.#recent.set(key, described);
+    return described;
   }
 
   /** The progress never passes an entry that was not written. */

@@ -11,7 +11,7 @@ import { somebody } from "../../pool/protocol.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { DraftDeps } from "./draft.ts";
 import type { Tables } from "./rows.ts";
-import { RISK_KINDS } from "./sources.ts";
+import { RISK_KINDS, listPoolSources } from "./sources.ts";
 import type { PoolSource, ScoredMarket, Sources, TimelineConfig } from "./sources.ts";
 import { PARAMETERS, RUNG_SWITCHES } from "./words.ts";
 
@@ -37,7 +37,7 @@ export async function readLimits(
   { at, markets, lookups }: DraftDeps,
 ): Promise<readonly NamedLimit[]> {
   const { steward, guardian = config.chain.guardian } = config.hooks ?? {};
-  const pools = Object.values(sources).filter((source) => source.role === "pool");
+  const pools = listPoolSources(sources);
 
   const gather = async (readings: readonly Promise<Limit[]>[]): Promise<Limit[]> =>
     (await Promise.all(readings)).flat();

@@ -9,7 +9,7 @@ import { WHOLE_POOL } from "./words.ts";
 
 /** Answers that do not change, such as a token's symbol. Each is asked for once, and again only after a failure. */
 export class Lookups {
-  readonly #known = new Map<string, Promise<unknown>>();
+  readonly #known = new Map<string, { readonly answer: Promise<unknown>; readonly version: unknown }>();
   readonly #currency: string;
 
   constructor(currency: string) {
@@ -17,20 +17,23 @@ export class Lookups {
   }
 
   read<Answer>(view: View<Answer>, at: PinnedReader): Promise<Answer | null> {
-    return this.#keep(view.target + view.data, () => readOptionalView(view, at));
+    return this.keep(view.target + view.data, () => readOptionalView(view, at));
   }
 
   async name(pool: Hex | null, asset: Hex, at: PinnedReader): Promise<NamedAsset> {
     if (asset === pool) return { asset, name: WHOLE_POOL };
     if (asset === NATIVE) return { asset, name: this.#currency };
 
-    return { asset, name: (await this.#keep(asset, () => readSymbol(asset, at))) ?? asset };
+    return { asset, name: (await this.keep(asset, () => readSymbol(asset, at))) ?? asset };
   }
 
-  #keep<Answer>(key: string, ask: () => Promise<Answer>): Promise<Answer> {
-    const answer = (this.#known.get(key) as Promise<Answer> | undefined) ?? ask();
+  /** An answer that does change is asked for again under another `version`. */
+  keep<Answer>(key: string, ask: () => Promise<Answer>, version?: unknown): Promise<Answer> {
+    const known = this.#known.get(key);
+    if (known !== undefined && known.version === version) return known.answer as Promise<Answer>;
 
-    this.#known.set(key, answer);
+    const answer = ask();
+    this.#known.set(key, { answer, version });
     answer.catch(() => this.#known.delete(key));
     return answer;
   }

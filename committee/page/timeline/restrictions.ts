@@ -52,6 +52,9 @@ export function listRestrictions(
         : tables.findSwitching(setting);
     if (limit.mayBeUsual && !wasOff) return [];
 
+    const latest = "calm" in limit ? tables.findLatestChange(setting) : undefined;
+    const hasLatest = latest !== undefined && latest.id !== entry?.id && latest.block >= unbrokenFrom;
+
     return {
       pool,
       asset,
@@ -59,6 +62,7 @@ export function listRestrictions(
       kind: KINDS[limit.setting] ?? "other",
       title: describeLimit(limit),
       cause: entry !== undefined && entry.block >= unbrokenFrom ? entry : null,
+      ...(hasLatest && { latest }),
       ending: describeEnding(limit, votes),
     };
   });

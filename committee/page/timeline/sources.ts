@@ -33,10 +33,23 @@ export interface PoolSource {
   readonly role: "pool";
   readonly pool: Hex;
   readonly protocol: ProtocolName;
+  /** The contracts that tell its liquidations and write-offs. */
+  readonly lossEmitters?: readonly Hex[];
 }
 
 /** By the address that emits the events. */
 export type Sources = Readonly<Record<Hex, PoolSource | { readonly role: Role }>>;
+
+export const listPoolSources = (sources: Sources): PoolSource[] =>
+  Object.values(sources).filter((source) => source.role === "pool");
+
+/** It differs between two sets of sources if their events do. */
+export const listEmitters = (sources: Sources): string[] => [
+  ...Object.keys(sources),
+  ...listPoolSources(sources).flatMap(({ pool, lossEmitters = [] }) =>
+    lossEmitters.map((one) => `${pool} ${one}`),
+  ),
+];
 
 export const RISK_KINDS: Readonly<Record<number, keyof typeof RISK_NAMES>> = {
   [MARKET_KIND.Collateral]: "price",
@@ -65,8 +78,14 @@ export async function findSources(
     const { protocol } = config.pools.find((one) => one.pool === pool) ?? (await findPool(pool, at)) ?? {};
     if (protocol === undefined) return;
 
-    const emitter = (await PROTOCOLS[protocol].controls?.findEmitter?.(pool, at)) ?? pool;
-    sources[emitter] = { role: "pool", pool, protocol };
+    const { controls, losses } = PROTOCOLS[protocol];
+    const [emitter, reader] = await Promise.all([controls?.findEmitter?.(pool, at), losses?.open(pool, at)]);
+    sources[emitter ?? pool] = {
+      role: "pool",
+      pool,
+      protocol,
+      ...(reader && { lossEmitters: reader.emitters }),
+    };
   };
 
   const pools = new Set([...config.pools.map(({ pool }) => pool), ...markets.map(({ target }) => target)]);

@@ -10,6 +10,32 @@ export interface TimelineState {
   readonly completeSince: number | null;
   /** All that are in force, whatever the filter. Null if they could not be read. */
   readonly restrictions: readonly Restriction[] | null;
+  /** Whatever the filter, and only while `completeSince` is set. A pool whose protocol does not tell them is left out. */
+  readonly losses?: readonly PoolLosses[];
+}
+
+/** A pool's liquidations, early repayments and write-offs of up to 30 days. */
+export interface PoolLosses {
+  readonly pool: Hex;
+  readonly since: number;
+  /** The name of the token in which the figures count; null for dollars. */
+  readonly unit: string | null;
+  readonly liquidations: LossSum;
+  readonly repayments: LossSum;
+  readonly writeOffs: LossSum;
+  readonly writeOffsOfDay: LossSum;
+  /** The newest 24 hours that have any, the newest first. */
+  readonly hours: readonly (Pick<PoolLosses, "liquidations" | "repayments"> & { readonly time: number })[];
+}
+
+export interface LossSum {
+  readonly count: number;
+  /** So many of them are in neither sum, because the prices of their blocks could not be read. */
+  readonly unvalued: number;
+  /** The debt that was repaid or written off. */
+  readonly amount: number;
+  /** What the borrowers' collateral was worth beyond that debt, at the pool's prices. */
+  readonly cost: number;
 }
 
 export interface NamedAsset {
@@ -24,9 +50,28 @@ export interface TimelineEntry {
   readonly block: number;
   /** Null for an alert that sent no transaction. */
   readonly txHash: Hex | null;
-  readonly kind: "ltv" | "cap" | "rung" | "tripwire" | "repayment" | "cancellation" | "setting";
+  readonly kind:
+    | "ltv"
+    | "cap"
+    | "rung"
+    | "tripwire"
+    | "repayment"
+    | "cancellation"
+    | "setting"
+    | "liquidation"
+    | "write-off";
   /** `admin` is whoever else may change the pool, if no vote is known to have done it. */
-  readonly by: "steward" | "guardian" | "caps" | "tripwire" | "keeper" | "canceller" | "dao" | "admin";
+  readonly by:
+    | "steward"
+    | "guardian"
+    | "caps"
+    | "tripwire"
+    | "keeper"
+    | "canceller"
+    | "dao"
+    | "admin"
+    | "liquidator"
+    | "pool";
   readonly pool: Hex | null;
   readonly assets: readonly NamedAsset[];
   /** Short sentences, such as "Lowered the LTV of WETH from 80.0 % to 79.3 %." and "Its fall risk was 22.9 %." */
@@ -44,6 +89,8 @@ export interface Restriction extends NamedAsset {
   readonly title: string;
   /** Null if it began before the timeline does, and while `completeSince` is null. */
   readonly cause: TimelineEntry | null;
+  /** Of a lowered value: the entry that set the present one, unless that is `cause`. */
+  readonly latest?: TimelineEntry;
   readonly ending: {
     /** One short sentence, such as "Only a vote of the DAO ends it, and none is under way." */
     readonly sentence: string;

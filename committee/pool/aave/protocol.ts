@@ -10,6 +10,7 @@ import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "./abi.ts";
 import { aaveControls } from "./controls.ts";
 import { openAave } from "./loans.ts";
+import { aaveLosses } from "./losses.ts";
 import { findAaveTerms } from "./probes.ts";
 import { readAaveUsage } from "./usage.ts";
 import { AAVE_WORDS } from "./words.ts";
@@ -45,6 +46,7 @@ export const aave: Protocol = {
   findTerms: findAaveTerms,
   readUsage: readAaveUsage,
   controls: aaveControls,
+  losses: aaveLosses,
 };
 
 async function list(address: Hex, at: PinnedReader): Promise<Listings | null> {

@@ -11,6 +11,7 @@ import { cometAbi } from "./abi.ts";
 import { cometControls, describeUnpausing } from "./controls.ts";
 import { describeActivation, flagsAbi, listBits } from "./fine-pauses.ts";
 import { openComet } from "./loans.ts";
+import { cometLosses } from "./losses.ts";
 import { findCometTerms } from "./probes.ts";
 import { readCometUsage } from "./usage.ts";
 import { readAbsorbedShortfall, readUncovered } from "./write-offs.ts";
@@ -61,6 +62,7 @@ export const comet: Protocol = {
   readSettledLoss: readAbsorbedShortfall,
   readUsage: readCometUsage,
   controls: cometControls,
+  losses: cometLosses,
 };
 
 async function list(pool: Hex, at: PinnedReader): Promise<Listings | null> {

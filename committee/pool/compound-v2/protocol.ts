@@ -17,6 +17,7 @@ import { comptrollerAbi, marketAbi, oracleAbi, venusMarketAbi } from "./abi.ts";
 import { callsWith } from "./book.ts";
 import { compoundV2Controls } from "./controls.ts";
 import { openCompoundV2 } from "./loans.ts";
+import { compoundV2Losses } from "./losses.ts";
 import { groupByAsset, readComptroller, readUsd, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
 import { findCompoundV2Terms } from "./probes.ts";
@@ -62,6 +63,7 @@ export const compoundV2: Protocol = {
   findTerms: findCompoundV2Terms,
   readUsage: readCompoundV2Usage,
   controls: compoundV2Controls,
+  losses: compoundV2Losses,
 };
 
 /** Today's core pool and isolated pools of Venus. `compoundV2.findTerms` finds their terms too. */
@@ -94,6 +96,7 @@ export const venus: Protocol = {
   healthOf,
   readUsage: readCompoundV2Usage,
   controls: compoundV2Controls,
+  losses: compoundV2Losses,
 };
 
 async function list(pool: Hex, isVenus: boolean, at: PinnedReader): Promise<Listings | null> {

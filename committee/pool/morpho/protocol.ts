@@ -11,6 +11,7 @@ import { readCapped } from "./caps.ts";
 import { morphoControls } from "./controls.ts";
 import { describeLiftings } from "./lifting.ts";
 import { bonusOf, openVault } from "./loans.ts";
+import { morphoLosses } from "./losses.ts";
 import { readLostAssets } from "./lost-assets.ts";
 import { readVaultUsage } from "./usage.ts";
 import { readVault } from "./vault.ts";
@@ -31,6 +32,7 @@ export const morpho: Protocol = {
   readSettledLoss: readVaultLoss,
   readUsage: readVaultUsage,
   controls: morphoControls,
+  losses: morphoLosses,
 };
 
 /** One market may count the lent asset in ether, and another in dollars. */

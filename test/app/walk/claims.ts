@@ -80,6 +80,16 @@ export const readPoolClaims = (text: string): PoolClaims => ({
   explainedFreezes: find(text, /(\w+) is frozen Since \d/),
 });
 
+export type LossClaims = ReturnType<typeof readLossClaims>;
+
+export const readLossClaims = (text: string) => ({
+  none: find(text, /(Nothing) was liquidated/),
+  liquidations: find(text, /Liquidations: (\d+ \S+ \S+)/),
+  repayments: find(text, /Early repayments: (\d+ \S+ \S+)/),
+  writtenOff: find(text, /Written off (\S+)/),
+  unpaid: find(text, /USD ([\d,]+) of written-off debt is unpaid/),
+});
+
 export function readLoanClaims(text: string): LoanClaims {
   const hindered = find(text, /([Tt]erms do not protect|terms protect a part|Terms are set)/);
   const verdicts = [find(text, /This loan is (protected|not protected)\./), hindered && "hindered"];

@@ -28,6 +28,7 @@ export interface Contracts {
   readonly timelock: ContractOf<"TimelockController">;
   readonly conditionAddress: string;
   readonly pool: ContractOf<"PoolInstance">;
+  readonly oracle: ContractOf<"AaveOracle">;
   readonly deleverager: ContractOf<"Deleverager">;
   /** The visitor's loan has WETH as its only collateral, and USDC as its only debt. */
   readonly collateralToken: ContractOf<"DemoToken">;
@@ -41,6 +42,7 @@ export async function connectContracts({ rpcUrl, recordFile }: Dev): Promise<Con
   const findAddress = (name: string): string => record.contracts[name]!.address;
 
   const pool = plan.at("PoolInstance", record.pools[0]!.pool);
+  const addresses = plan.at("PoolAddressesProvider", await pool.ADDRESSES_PROVIDER());
   const reserves = Object.entries(record.markets).map(([symbol, { asset, feed }]) => ({
     symbol,
     asset,
@@ -54,6 +56,7 @@ export async function connectContracts({ rpcUrl, recordFile }: Dev): Promise<Con
     timelock: plan.at("TimelockController", findAddress("TimelockController")),
     conditionAddress: findAddress("ScoreCondition"),
     pool,
+    oracle: plan.at("AaveOracle", await addresses.getPriceOracle()),
     deleverager: plan.at("Deleverager", findAddress("Deleverager")),
     collateralToken: plan.at("DemoToken", await pool.getReserveAToken(record.markets["WETH"]!.asset)),
     reserves,

@@ -75,7 +75,7 @@ function checkRange(topic: string, claim: Claim | undefined, least: number, most
     : [`${topic}: says "${claim ?? ""}", and the chain gives ${least.toFixed(1)} to ${most.toFixed(1)}`];
 }
 
-const checkUsd = (topic: string, claim: Claim | undefined, least: number, most = least): string[] =>
+export const checkUsd = (topic: string, claim: Claim | undefined, least: number, most = least): string[] =>
   checkRange(topic, claim, least * (1 - ROUNDING), most * (1 + ROUNDING));
 
 export const compareReserve = (
@@ -116,21 +116,23 @@ function compareFall(claims: PoolClaims, { loans }: PoolFacts, fall: number, col
   ];
 }
 
-export function comparePool(claims: PoolClaims, facts: PoolFacts): string[] {
+/** @param unpaidUsd The pool's deficit. */
+export function comparePool(claims: PoolClaims, facts: PoolFacts, unpaidUsd: number): string[] {
   const { reserves, loans } = facts;
   const frozen = reserves.filter(({ isFrozen }) => isFrozen).map(({ symbol }) => symbol);
 
   const hasCrashed = reserves.some(({ changePercent }) => changePercent < -10.1);
+  const debtUsd = sum(loans.map((loan) => loan.debtUsd));
   const verdicts = [
     "is in danger",
     ...(hasCrashed ? [] : ["needs attention"]),
-    ...(hasCrashed || frozen.length > 0 ? [] : ["is calm"]),
+    ...(hasCrashed || frozen.length > 0 || unpaidUsd > 0.001 * debtUsd ? [] : ["is calm"]),
   ];
 
   return [
     ...check("verdict", claims.verdict, verdicts),
     ...checkUsd("supply", claims.supplied, sum(reserves.map(({ suppliedUsd }) => suppliedUsd))),
-    ...checkUsd("debt", claims.borrowed, sum(loans.map(({ debtUsd }) => debtUsd))),
+    ...checkUsd("debt", claims.borrowed, debtUsd),
     ...check("judged loans", claims.judged, [String(loans.length)]),
     ...FALLS.flatMap((fall, column) => compareFall(claims, facts, fall, column)),
     ...check("freezes with their beginning", claims.explainedFreezes, [frozen.sort().join(" and ") || null]),

@@ -12,6 +12,7 @@ export const KINDS = [
   "move",
   "stick",
   "release",
+  "write-off",
   "protect",
   "revoke",
 ] as const;
@@ -127,7 +128,18 @@ function listPriceChanges({ facts, stuck }: Situation, symbol: string, random: R
     take: (actor) => actor.changeFeed(button, asset, by),
   });
 
+  // While LINK's feed is stuck nobody is liquidated, so its tightest loans are under water when it reports again.
+  const writeOff: Step = {
+    kind: "write-off",
+    title: "Stick the feed of LINK, by -40 %, and release it",
+    take: async (actor) => {
+      await actor.changeFeed("Stick the feed", "LINK", -40);
+      return actor.changeFeed("Release the feed", "LINK");
+    },
+  };
+
   return [
+    [writeOff, stuck.includes("LINK") ? 0 : 0.2],
     [toStep("move", "Move the price", symbol, percent), 1],
     [toStep("stick", "Stick the feed", symbol, percent), stuck.includes(symbol) ? 0 : 0.5],
     ...stuck.map(

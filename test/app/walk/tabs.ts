@@ -1,9 +1,16 @@
 import type { Browser, Locator, Page } from "playwright-core";
 import { VISITOR } from "../../../scripts/dev/accounts.ts";
-import { readLoanClaims, readMarketClaims, readPoolClaims, readVoteClaims } from "./claims.ts";
-import { compareLoan, compareMarket, compareTimeline, compareVote } from "./compare.ts";
+import {
+  readLoanClaims,
+  readLossClaims,
+  readMarketClaims,
+  readPoolClaims,
+  readVoteClaims,
+} from "./claims.ts";
+import { check, compareLoan, compareMarket, compareTimeline, compareVote } from "./compare.ts";
 import type { Contracts } from "./contracts.ts";
 import type { Facts, VoteFacts } from "./facts.ts";
+import { compareLosses, readLossFacts } from "./losses.ts";
 import { comparePool, compareReserve, readPoolFacts } from "./pool.ts";
 
 /** Each open tab costs the nodes' machine some work. Later proposals are seen on their cards. */
@@ -114,7 +121,15 @@ export class OpenTabs {
       ]);
     });
 
-    return [...label("Markets", comparePool(firstScreen, pool)), ...(await Promise.all(compared)).flat()];
+    const losses = await readLossFacts(this.#contracts, facts.now);
+    const ofVotes = readPoolClaims(await readText((await this.#findTab("")).locator(".headline")));
+
+    return [
+      ...label("Markets", comparePool(firstScreen, pool, losses.unpaidUsd)),
+      ...label("Markets", compareLosses(readLossClaims(await readText(page.locator(".lost"))), losses)),
+      ...label("Votes", check("verdict", ofVotes.verdict, [firstScreen.verdict])),
+      ...(await Promise.all(compared)).flat(),
+    ];
   }
 
   async #compareLoan({ loan }: Facts): Promise<string[]> {

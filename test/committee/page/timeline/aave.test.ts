@@ -112,6 +112,7 @@ describe("The timeline of an Aave pool", function () {
       title: "WETH's loan limit (LTV) is cut from 80.0 % to 70.0 %",
       "cause.ltv.fromBps": 80_00,
       "cause.reason": "Its fall risk was 30.0 % ±0.0.",
+      "latest.ltv.toBps": 70_00,
       "ending.sentence": "It ends by itself, in steps, once the fall risk stays below 2.5 %.",
     });
 

@@ -99,6 +99,37 @@ describe("The timeline's routes", function () {
       expect(text).to.include(`,${cell},`);
   });
 
+  it("sums each hour's liquidations, links the largest, and lists each hour once across pages", async () => {
+    const losses = Array.from({ length: 30 }, (_, block) => ({
+      id: makeId(block, 0, ZeroHash),
+      pool: addressOf(99),
+      kind: "liquidation" as const,
+      block,
+      time: block * 1_200,
+      txHash: toBeHex(block, 32),
+      assets: [{ asset: addressOf(1), name: "WETH" }],
+      unit: null,
+      ...[
+        { amount: 100, cost: 5 },
+        { amount: 300, cost: 15 },
+        { amount: null, cost: null },
+      ][block % 3]!,
+    }));
+    store.openTimeline().losses.add(losses);
+
+    const first = await read("?limit=6");
+    const second = await read(`?limit=6&before=${first.next!}`);
+
+    expect([...first.entries, ...second.entries].map(({ txHash }) => Number(txHash))).to.deep.equal([
+      28, 25, 22, 19, 16, 13, 10, 7, 4, 1,
+    ]);
+    expect(first.entries[0]).to.include({
+      action: "Liquidated 3 times in this hour, for at least USD 400 of debt. That cost borrowers USD 20.",
+      reason: "The amount of 1 of them could not be read. The transaction has the largest, of USD 300.",
+    });
+    expect((await read(`?asset=${addressOf(2)}`)).entries).to.deep.equal([]);
+  });
+
   it("pages, filters and downloads a year of entries", async () => {
     const rows = Array.from({ length: 30_000 }, (_, block) => ({
       entry: {

@@ -1,0 +1,93 @@
+// What the timeline and the tab Markets say of the stored losses.
+import type { Hex } from "../../lib/hex.ts";
+import type { LossHour, LossKind, LossTable } from "../../store/losses.ts";
+import type { TimelineFilter } from "../../store/timeline.ts";
+import type { LossSum, NamedAsset, PoolLosses, TimelineEntry } from "./types.ts";
+import { formatAmount } from "./words.ts";
+
+/** Liquidations are too many to read for a year. */
+export const LOSS_SECONDS = 30 * 86_400;
+const DAY_S = 86_400;
+const MOST_HOURS = 24;
+
+export const formatValue = (value: number, unit: string | null): string =>
+  unit === null ? `USD ${formatAmount(value)}` : `${formatAmount(value)} ${unit}`;
+
+const countTimes = (count: number): string =>
+  count === 1 ? "once" : `${count.toLocaleString("en-US")} times`;
+
+function describeHour({ kind, count, unvalued, amount, cost, unit }: LossHour): string {
+  const isUnknown = unvalued === count;
+  const debt = `${unvalued > 0 ? "at least " : ""}${formatValue(amount, unit)} of debt`;
+
+  if (kind === "write-off") return isUnknown ? "Debt may have been written off." : `Wrote off ${debt}.`;
+
+  const lead = `Liquidated ${countTimes(count)} in this hour`;
+  return isUnknown ? `${lead}.` : `${lead}, for ${debt}. That cost borrowers ${formatValue(cost, unit)}.`;
+}
+
+/** One entry for each hour's liquidations, and one for its write-offs. Early repayments have entries of their own. */
+export function listLossEntries(table: LossTable, filter: TimelineFilter, limit: number): TimelineEntry[] {
+  // An hour has three kinds for each pool.
+  const hours = table.listHours(filter, 3 * limit).filter(({ kind }) => kind !== "repayment");
+
+  return hours.map((hour) => {
+    const { id, time, block, count, unvalued, unit } = hour;
+    const { txHash = null, amount = null } = table.findLargest(hour, filter.asset) ?? {};
+    const reasons = [
+      unvalued > 0 ? `The amount of ${count === 1 ? "it" : `${unvalued} of them`} could not be read.` : [],
+      count > 1
+        ? `The transaction has ${amount === null ? "one of them" : `the largest, of ${formatValue(amount, unit)}`}.`
+        : [],
+    ];
+
+    return {
+      id,
+      time,
+      block,
+      txHash: txHash as Hex | null,
+      kind: hour.kind,
+      by: hour.kind === "write-off" ? "pool" : "liquidator",
+      pool: hour.pool as Hex,
+      assets: hour.assets as readonly NamedAsset[],
+      action: describeHour(hour),
+      reason: reasons.flat().join(" "),
+    };
+  });
+}
+
+function sum(hours: readonly LossHour[], kind: LossKind): LossSum {
+  const own = hours.filter((hour) => hour.kind === kind);
+  const add = (key: keyof LossSum): number => own.reduce((total, hour) => total + hour[key], 0);
+
+  return { count: add("count"), unvalued: add("unvalued"), amount: add("amount"), cost: add("cost") };
+}
+
+export function summarizeLosses(table: LossTable, pool: Hex, completeSince: number, now: number): PoolLosses {
+  const since = Math.max(completeSince, now - LOSS_SECONDS);
+  const hours = table.listHours({ pool, from: since }, Number.MAX_SAFE_INTEGER);
+  const byHour = [
+    ...Map.groupBy(
+      hours.filter(({ kind }) => kind !== "write-off"),
+      ({ hour }) => hour,
+    ),
+  ];
+
+  return {
+    pool,
+    since,
+    unit: hours[0]?.unit ?? null,
+    liquidations: sum(hours, "liquidation"),
+    repayments: sum(hours, "repayment"),
+    writeOffs: sum(hours, "write-off"),
+    writeOffsOfDay: sum(
+      hours.filter(({ time }) => time > now - DAY_S),
+      "write-off",
+    ),
+    hours: byHour.slice(0, MOST_HOURS).map(([time, own]) => ({
+      time,
+      liquidations: sum(own, "liquidation"),
+      repayments: sum(own, "repayment"),
+    })),
+  };
+}

@@ -1,0 +1,114 @@
+import type { SQLInputValue, SQLOutputValue } from "node:sqlite";
+
+type Query = (sql: string, ...values: readonly SQLInputValue[]) => Record<string, SQLOutputValue>[];
+
+/** Apart from the timeline's entries, so that earlier releases do not list them. */
+export const LOSSES_SCHEMA = [
+  `CREATE TABLE IF NOT EXISTS timeline_losses (
+     id TEXT PRIMARY KEY, pool TEXT NOT NULL, kind TEXT NOT NULL, block INTEGER NOT NULL, time INTEGER NOT NULL,
+     hour INTEGER NOT NULL, tx TEXT NOT NULL, assets TEXT NOT NULL, unit TEXT, amount REAL, cost REAL
+   ) STRICT`,
+  "CREATE INDEX IF NOT EXISTS timeline_losses_hours ON timeline_losses (hour, pool, kind)",
+  "CREATE INDEX IF NOT EXISTS timeline_losses_blocks ON timeline_losses (block)",
+];
+
+export type LossKind = "liquidation" | "repayment" | "write-off";
+
+/** One liquidation, early repayment or write-off. */
+export interface StoredLoss {
+  /** Sorts as the chain does, and as the ids of entries do. */
+  readonly id: string;
+  readonly pool: string;
+  readonly kind: LossKind;
+  readonly block: number;
+  readonly time: number;
+  readonly txHash: string;
+  readonly assets: readonly { readonly asset: string; readonly name: string }[];
+  /** The name of the token in which the figures count; null for dollars. */
+  readonly unit: string | null;
+  /** The debt that was repaid or written off, and what the borrower gave beyond it. Both are null if either is unknown. */
+  readonly amount: number | null;
+  readonly cost: number | null;
+}
+
+/** The losses of one kind, pool and hour. The sums are of those with known figures. */
+export interface LossHour extends Pick<
+  StoredLoss,
+  "id" | "pool" | "kind" | "block" | "time" | "assets" | "unit"
+> {
+  readonly hour: number;
+  readonly count: number;
+  readonly unvalued: number;
+  readonly amount: number;
+  readonly cost: number;
+}
+
+interface LossFilter {
+  readonly pool?: string | undefined;
+  readonly asset?: string | undefined;
+  readonly from?: number | undefined;
+  /** Of the hour's newest loss. */
+  readonly before?: string | undefined;
+}
+
+const HOUR_S = 3_600;
+
+/** The part of the store that has liquidations, early repayments and write-offs. */
+export class LossTable {
+  readonly #query: Query;
+
+  constructor(query: Query) {
+    this.#query = query;
+  }
+
+  /** A figure that is known stays, because the endpoint may since have forgotten that block's prices. */
+  add(losses: readonly StoredLoss[]): void {
+    for (const { id, pool, kind, block, time, txHash, assets, unit, amount, cost } of losses) {
+      const sql = `INSERT OR ${amount === null ? "IGNORE" : "REPLACE"} INTO timeline_losses VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+      const hour = time - (time % HOUR_S);
+
+      this.#query(sql, id, pool, kind, block, time, hour, txHash, JSON.stringify(assets), unit, amount, cost);
+    }
+  }
+
+  removeBlocks(first: number, last: number): void {
+    this.#query("DELETE FROM timeline_losses WHERE block BETWEEN ? AND ?", first, last);
+  }
+
+  /** The newest hours first, each with the id, block and time of its newest loss. */
+  listHours({ pool, asset = "", from = 0, before = "~" }: LossFilter, limit: number): LossHour[] {
+    const sql = `SELECT max(id) AS id, pool, kind, block, time, hour, unit, json_group_array(DISTINCT assets) AS assets,
+        count(*) AS count, count(*) - count(amount) AS unvalued, total(amount) AS amount, total(cost) AS cost
+      FROM timeline_losses INDEXED BY timeline_losses_hours
+      WHERE hour > ?1 - ${HOUR_S} AND time >= ?1 AND (?2 IS NULL OR pool = ?2) AND instr(assets, ?3)
+      GROUP BY hour, pool, kind HAVING max(id) < ?4 ORDER BY hour DESC, id DESC LIMIT ?5`;
+
+    return this.#query(sql, from, pool ?? null, asset, before, limit).map((row) => {
+      const lists = (JSON.parse(row["assets"] as string) as string[]).flatMap(
+        (one) => JSON.parse(one) as StoredLoss["assets"],
+      );
+      const numbers = ["block", "time", "hour", "count", "unvalued"].map(
+        (key) => [key, Number(row[key])] as const,
+      );
+
+      return {
+        ...(row as unknown as LossHour),
+        ...Object.fromEntries(numbers),
+        assets: [...new Map(lists.map((one) => [one.asset, one])).values()],
+      };
+    });
+  }
+
+  findLargest({ hour, pool, kind }: LossHour, asset = ""): Pick<StoredLoss, "txHash" | "amount"> | undefined {
+    const sql = `SELECT tx AS txHash, amount FROM timeline_losses
+      WHERE hour = ? AND pool = ? AND kind = ? AND instr(assets, ?) ORDER BY amount DESC LIMIT 1`;
+
+    return this.#query(sql, hour, pool, kind, asset)[0] as ReturnType<LossTable["findLargest"]>;
+  }
+
+  findRepayment(id: string): Pick<StoredLoss, "cost" | "unit"> | undefined {
+    const sql = "SELECT cost, unit FROM timeline_losses WHERE id = ? AND kind = 'repayment'";
+
+    return this.#query(sql, id)[0] as ReturnType<LossTable["findRepayment"]>;
+  }
+}
