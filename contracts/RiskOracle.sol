@@ -60,8 +60,9 @@ contract RiskOracle is QuorumOracle, EIP712, IForecastRecord {
     }
 
     function _keepForecasts(Report calldata report, bytes32 digest, uint256 members) internal override {
-        // Check: a later report of the round can bring other markets, and the first stands.
+        // Check: a later report of the round can bring other markets, and the first stands. The deadline is the ledger's.
         if (forecastsOf[report.round].members != 0) return;
+        if (block.timestamp > report.observedAt + ROUND_LENGTH.toSeconds() / 2) return;
 
         // Effect: the cast is safe, because a member's index is below 31.
         uint32 bitmap = uint32(members);

@@ -62,7 +62,9 @@ contract ShadowLedger is IShadowLedger, ICommittingShadowLedger, EIP712 {
     function commit(ShadowObservation calldata observation, bytes32 r, bytes32 vs) external override {
         // Check:
         (address signer, , bytes32 digest) = _findSigner(observation, r, vs);
-        uint256 latest = observation.observedAt + _roundLength / 2;
+        uint256 earliest = observation.observedAt;
+        if (block.timestamp < earliest) revert CommittedTooEarly(block.timestamp, earliest);
+        uint256 latest = earliest + _roundLength / 2;
         if (block.timestamp > latest) revert CommittedTooLate(block.timestamp, latest);
 
         // Effect: the first stands.

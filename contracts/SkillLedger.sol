@@ -19,7 +19,7 @@ import {Seat} from "./types/Seat.sol";
 /// @title SkillLedger
 /// @notice Whether events came, what each member lost by its forecasts of them, and the weights that follow.
 ///
-/// Time model: a forecast is committed by the oracle's report, or here within half a round. Its event is settled after its
+/// Time model: a forecast is committed within half a round, by the oracle's report or here. Its event is settled after its
 /// horizon, its loss counted within one epoch length of the horizon's end, its weight effect taken when the epoch closes.
 /// All by block timestamps.
 /// No weight moves inside an epoch, nor in the first half of a round, while its report is on the way.
@@ -101,6 +101,7 @@ contract SkillLedger is ISkillLedger, ICommittingLedger {
     ) external override {
         // Check:
         _checkRound(report);
+        if (block.timestamp < report.observedAt) revert CommittedTooEarly(block.timestamp, report.observedAt);
         uint256 latest = report.observedAt + _roundLength / 2;
         if (block.timestamp > latest) revert CommittedTooLate(block.timestamp, latest);
 

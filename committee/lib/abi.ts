@@ -350,6 +350,7 @@ export const revertsAbi = new Abi([
   "error BatchTooLong(uint256 length, uint256 max)",
   "error BlockNotPast(uint64 blockNumber, uint256 current)",
   "error ClassNotFinal(uint256 proposalId, uint48 closesAt)",
+  "error CommittedTooEarly(uint256 current, uint256 earliest)",
   "error CommittedTooLate(uint256 current, uint256 latest)",
   "error CountedAlready(bytes32 marketId, uint64 round)",
   "error EmergencyBudgetSpent(bytes32 marketId, uint8 budget)",

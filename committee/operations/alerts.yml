@@ -134,7 +134,7 @@ groups:
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: Nobody keeps the ledger. Set ledger.keep on one or two nodes.
+          summary: Nobody keeps the ledger, or this node cannot read it. Set ledger.keep on one or two nodes.
       - alert: BreakwaterLedgerBehind
         expr: breakwater_ledger_unsettled > 0 or breakwater_ledger_unrecorded > 0 or breakwater_ledger_unwitnessed >= 3
         for: 2h

@@ -7,6 +7,8 @@ import {IRiskOracle} from "./IRiskOracle.sol";
 /// @notice What a skill ledger adds that binds each member to one forecast a round (R14). Ledgers up to 0.8.0 lack it, and
 /// a member can choose there after the outcome which of several witnessed forecasts counts.
 interface ICommittingLedger is IForecastLog {
+    /// @notice Keepers search for forecasts from the round's block on, so an earlier one would be known only to its signer.
+    error CommittedTooEarly(uint256 current, uint256 earliest);
     /// @notice A later forecast could follow a part of the outcome.
     error CommittedTooLate(uint256 current, uint256 latest);
     /// @notice A round counts for all members that have a commitment in it, or for none. Bit i stands for member i.

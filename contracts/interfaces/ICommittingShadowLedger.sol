@@ -6,6 +6,8 @@ import {IShadowLedger} from "./IShadowLedger.sol";
 /// @notice What a shadow ledger adds that binds each key to one forecast for a model and round (R14). Those up to 0.8.0 lack
 /// it, and a member can choose there after the outcome which forecast counts, if any.
 interface ICommittingShadowLedger {
+    /// @notice Keepers search for forecasts from the round's block on, so an earlier one would be known only to its signer.
+    error CommittedTooEarly(uint256 current, uint256 earliest);
     /// @notice A later forecast could follow a part of the outcome.
     error CommittedTooLate(uint256 current, uint256 latest);
     /// @notice The key has no commitment for this model and round, or one to another forecast.

@@ -17,7 +17,8 @@ interface IForecastLog {
 
 /// @notice What an oracle adds that keeps each round's forecasts for the ledger (R14). Oracles up to 0.8.0 keep none.
 interface IForecastRecord is IForecastLog {
-    /// @notice The forecasts in the first report that was accepted for a round. Both are zero if there was none.
+    /// @notice The forecasts in the first report that was accepted for a round. Both are zero if none came
+    /// within half a round.
     /// @return members Bit i: member i is in that report.
     /// @return hash The first 28 bytes of keccak256(abi.encodePacked(configDigest, observedAt, members, scores)), with the
     /// fields of `ForecastsCommitted`.

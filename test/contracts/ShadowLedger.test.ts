@@ -203,6 +203,14 @@ describe("ShadowLedger", () => {
     expect(await suite.shadow.newestRound()).to.equal(round.report.round);
   });
 
+  it("R14 reverts with CommittedTooEarly before the forecast's own time", async () => {
+    const suite = await load();
+    const round = await aWitnessedRound(ethers, suite);
+    const forecast = { ...forecastOf(round, "0x1388"), observedAt: round.report.observedAt + 3_600n };
+
+    await expect(commit(suite, forecast)).to.be.revertedWithCustomError(suite.shadow, "CommittedTooEarly");
+  });
+
   it("R14 takes a commitment for half a round, and then reverts with CommittedTooLate", async () => {
     const suite = await load();
     const round = await aWitnessedRound(ethers, suite);

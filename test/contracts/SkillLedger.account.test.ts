@@ -172,6 +172,23 @@ describe("SkillLedger.commit", () => {
       .withArgs(latest + 1n, latest);
   });
 
+  it("R14 reverts with CommittedTooEarly before the forecast's own time", async () => {
+    const { suite, ledger, report } = await aSignedRound();
+    const observation = { round: report.round + 1n, observedAt: report.observedAt + 2n * HALF_A_ROUND };
+
+    await expect(
+      commitIn(suite, await aReport(ethers, suite, { members: [6], observation })),
+    ).to.be.revertedWithCustomError(ledger, "CommittedTooEarly");
+  });
+
+  it("R14 takes no forecast from a report that comes after half a round", async () => {
+    const { oracle, report } = await aSignedRound();
+
+    await networkHelpers.time.setNextBlockTimestamp(report.observedAt + HALF_A_ROUND + 1n);
+    await expect(oracle.submit(report)).to.emit(oracle, "ScoreUpdated");
+    expect((await oracle.forecastsOf(report.round)).members).to.equal(0n);
+  });
+
   it("R14 publishes the members that have no commitment yet, and passes over the others", async () => {
     const { suite, ledger, oracle, report, configDigest } = await aSignedRound({
       entry: (member) => ({ scoreBps: member }),
