@@ -137,11 +137,12 @@ export function findNewsOfSearch(
   const final = findNews(vote, told, block);
   if (told !== undefined || early === undefined) return { ...final, early };
 
-  const news = final.told.class === early.class ? sinceEarly.news : correctClass(vote, early.class);
+  const isUrgent = sinceEarly.news?.isUrgent === true;
+  const news = final.told.class === early.class ? sinceEarly.news : correctClass(vote, early.class, isUrgent);
   return { news, told: final.told, early };
 }
 
-function correctClass(vote: Review, named: RiskClass): News {
+function correctClass(vote: Review, named: RiskClass, isUrgent: boolean): News {
   const riskClass = findClass(vote);
   const hasRisen = isAtLeast(riskClass, named);
   const end = hasEnded(vote) ? [describeEvent("proposal.ended", vote, undefined)] : [];
@@ -151,7 +152,7 @@ function correctClass(vote: Review, named: RiskClass): News {
     event: hasEnded(vote) ? "proposal.ended" : hasRisen ? "proposal.rose" : "proposal.appeared",
     text: describe(vote, [lead, ...end], riskClass),
     class: riskClass,
-    isUrgent: riskClass !== "Low" && (!hasEnded(vote) || vote.state === "executed"),
+    isUrgent: isUrgent || (riskClass !== "Low" && (!hasEnded(vote) || vote.state === "executed")),
   };
 }
 

@@ -58,6 +58,7 @@ export class GovernorWatch {
   readonly #told: Notes<Told>;
   /** By provisional reviews. */
   readonly #toldEarly: Notes<Told>;
+  readonly #repeatedEarly = new Set<Hex>();
   /** Under the governor's address, the block at which it was first watched. */
   readonly #began: Notes<number>;
   /** As of the start, so that a webhook which refuses everything is not sent the same alert without end. */
@@ -261,10 +262,11 @@ export class GovernorWatch {
     const isUntold = this.#isUntold(proposal);
     const before = isUntold ? undefined : this.#told.all.get(key);
     const awaitsFinal = this.#deps.events.findDelay !== undefined;
-    // An alert that the webhook has dropped is repeated once, so that is left to a final review.
-    if (isUntold && awaitsFinal && vote.isProvisional === true) return;
+    // An alert that the webhook has dropped is repeated by the first provisional review, and again by the first final one.
+    const isEarly = awaitsFinal && vote.isProvisional === true;
+    const beginsAnew = isUntold && !(isEarly && this.#repeatedEarly.has(key));
+    const early = beginsAnew ? undefined : this.#toldEarly.all.get(key);
 
-    const early = isUntold ? undefined : this.#toldEarly.all.get(key);
     // A log that does not finish its search by itself may never give a final review.
     const found = awaitsFinal
       ? findNewsOfSearch(vote, { told: before, early }, block)
@@ -274,6 +276,7 @@ export class GovernorWatch {
     if (found.news !== null) this.#deps.tell(found.news, vote);
     noteChange(this.#told, key, before, found.told);
     noteChange(this.#toldEarly, key, early, found.early);
-    if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), false]]));
+    if (isUntold && isEarly) this.#repeatedEarly.add(key);
+    else if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), false]]));
   }
 }
