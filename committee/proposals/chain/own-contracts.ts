@@ -6,6 +6,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { recognise } from "../fingerprint.ts";
 import type { ProposalJson } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
+import { readCodeAt } from "./code.ts";
 
 export const ownAbi = new Abi([
   "function governor() view returns (address)",
@@ -28,14 +29,12 @@ const MOST_CONTRACTS = 24;
 
 /** @param codes the code of each address that the proposal names */
 export async function readOwnContracts(codes: ReadonlyMap<Hex, Hex>, dao: Dao): Promise<OwnContracts> {
-  const { reader, blockHash, signal } = dao.at;
   const found: OwnContracts = {};
   const addresses = new Set(codes.keys());
 
   // A set's iteration includes what is added meanwhile.
   for (const address of addresses) {
-    const code =
-      codes.get(address) ?? ((await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex);
+    const code = codes.get(address) ?? (await readCodeAt(address, dao.at));
     const { name, release } = recognise(code) ?? {};
     if (name === undefined) continue;
 

@@ -14,6 +14,7 @@ import { readOwnContracts } from "./own-contracts.ts";
 import type { PublishedFunctions } from "./published.ts";
 import type { Simulator } from "./simulate.ts";
 import { mapInChunks } from "./votes.ts";
+import { readCodeAt } from "./code.ts";
 
 /** What a node decodes of one proposal: decoding is work of the thread that the rounds run on, and grows with the payload. */
 const MOST_CALLS = 512;
@@ -189,9 +190,7 @@ async function lookUp(
 }
 
 async function readCodes(addresses: readonly Hex[], { at }: Dao): Promise<ReadonlyMap<Hex, Hex>> {
-  const { reader, blockHash, signal } = at;
-  const readCode = async (address: Hex) =>
-    [address, (await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex] as const;
+  const readCode = async (address: Hex) => [address, await readCodeAt(address, at)] as const;
 
   return new Map(await mapInChunks(addresses, readCode));
 }

@@ -18,6 +18,7 @@ import { SLOTS, roleOf, powersOf, readBalances, readChanges, readGrants } from "
 import type { Canceller } from "./canceller.ts";
 import { readGainedTokens, readGainedVotes } from "../simulation/voting-power.ts";
 import { mapInChunks } from "./votes.ts";
+import { readCodeAt } from "./code.ts";
 
 export type { Payload } from "../simulation/run.ts";
 
@@ -144,13 +145,8 @@ const toJson = (simulation: Simulation): SimulationJson =>
 /** Codes that are kept between rounds. */
 const MOST_CODES = 2_000;
 
-async function readCode(
-  address: Hex,
-  kept: Map<Hex, Hex>,
-  { reader, blockHash, signal }: SimulatingReader,
-): Promise<Hex> {
-  const code =
-    kept.get(address) ?? ((await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex);
+async function readCode(address: Hex, kept: Map<Hex, Hex>, at: SimulatingReader): Promise<Hex> {
+  const code = kept.get(address) ?? (await readCodeAt(address, at));
   if (kept.size >= MOST_CODES) kept.clear();
   // An account may get code later, or delegate elsewhere (EIP-7702).
   if (code !== "0x" && !code.startsWith("0xef0100")) kept.set(address, code);

@@ -10,6 +10,7 @@ import { GAS, NoSimulation, callWithOverrides } from "../run.ts";
 import type { Overrides, SimulatingReader } from "../run.ts";
 import { CLOCK, INSIDER_BALANCE, instrument, readStop } from "./instrument.ts";
 import type { Stop } from "./instrument.ts";
+import { readCodeAt } from "../../chain/code.ts";
 
 const rehearsalAbi = new Abi([
   "function rehearse((address governor, address timelock, address votes, uint256 clock, uint256 weight) stage, (bytes4 selector, bytes answer)[] views, (uint256 wait, bytes data)[] steps) returns ((bool ok, bytes data)[] results, (bytes32 queued, bool isOneBatch, bytes32 executed, bytes32[] awaited) orders)",
@@ -101,8 +102,7 @@ export class Stage {
   }
 
   async #addCode(address: Hex): Promise<boolean> {
-    const { reader, blockHash, signal } = this.#at;
-    const original = (await reader.send("eth_getCode", [address, { blockHash }], signal)) as Hex;
+    const original = await readCodeAt(address, this.#at);
 
     const changed = instrument(original);
     if (changed !== null) this.#codes.set(address, { original, changed });
