@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Account } from "./account.tsx";
 import { isOutdated, useNode, useRun, useTitle } from "./feeds.ts";
-import type { Feed, Shown } from "./feeds.ts";
+import type { Feed } from "./feeds.ts";
 import { span, utc } from "./format.ts";
 import { loadOnVisit } from "./load-on-visit.tsx";
 import { InterruptedPayment } from "./open-payments.tsx";

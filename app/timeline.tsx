@@ -86,7 +86,7 @@ function Entries({
             <Setup
               key={group[0].id}
               entries={group}
-              isCut={hasOlder && group.at(-1) === state?.entries.at(-1)}
+              isCut={hasOlder && group[0].time - (state?.entries.at(-1)?.time ?? 0) < GROUP_S}
               chainId={chainId}
             />
           ),
@@ -131,16 +131,15 @@ type Group = [TimelineEntry, ...TimelineEntry[]];
 
 /** A deployment is dozens of settings by an admin within an hour. What stops or reopens an asset is never folded away. */
 function groupSetup(entries: readonly TimelineEntry[]): Group[] {
-  const isSetting = ({ by, kind }: TimelineEntry): boolean => by === "admin" && kind !== "rung";
   const groups: Group[] = [];
+  let settings: Group | undefined;
 
   for (const entry of entries) {
-    const group = groups.at(-1);
-    const joins =
-      group !== undefined && isSetting(entry) && isSetting(group[0]) && group[0].time - entry.time < GROUP_S;
+    if (entry.by !== "admin" || (settings?.[0].time ?? 0) - entry.time >= GROUP_S) settings = undefined;
 
-    if (joins) group.push(entry);
-    else groups.push([entry]);
+    if (entry.by !== "admin" || entry.kind === "rung") groups.push([entry]);
+    else if (settings === undefined) groups.push((settings = [entry]));
+    else settings.push(entry);
   }
 
   return groups;

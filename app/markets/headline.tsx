@@ -83,8 +83,8 @@ function recallTrends({ run, at }: Player, markets: readonly MarketState[]): Das
   return { pools: [], trends: Object.fromEntries(trends) };
 }
 
-export const namePool = ({ overview, address = "" }: PoolView): string =>
-  withNames(`${overview?.title ?? "Pool"} ${address}`, {});
+export const namePool = ({ overview, address }: PoolView): string =>
+  withNames(`${overview?.title ?? "Pool"} ${address ?? ""}`, {});
 
 const SIGNS = { danger: "■", unknown: "?", caution: "▲", calm: "○" } as const;
 /** More would push the dollars off a phone's first screen. */

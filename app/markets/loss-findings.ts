@@ -8,6 +8,8 @@ export type Finding = readonly [Level, string];
 
 /** A share of the pool's debt. It is also the loss that the example guardian acts on. */
 const NOTABLE_LOSS = 0.001;
+/** A write-off is valued at its block, and an unpaid one at the present price. */
+const PRICE_DRIFT = 0.01;
 /** A pool is read once a minute, but only while somebody looks. */
 const DATED_FROM_S = 300;
 
@@ -21,13 +23,16 @@ export const addAge = (
     return [level, age < DATED_FROM_S ? text : `As of ${span(age)} ago: ${text}`];
   });
 
-/** What the pool wrote off in the last day, whoever bore it. Null if some of it cannot be valued. */
-function findRecentUsd({ losses, overview }: PoolView): number | null {
-  if (losses === undefined || losses.writeOffsOfDay.count === 0) return 0;
+/** What the pool wrote off in the last day, whoever bore it, as far as that can be valued. */
+function findRecent({ losses, overview }: PoolView): {
+  readonly recentUsd: number;
+  readonly isPartial: boolean;
+} {
+  if (losses === undefined || losses.writeOffsOfDay.count === 0) return { recentUsd: 0, isPartial: false };
 
   const { amount, unvalued } = losses.writeOffsOfDay;
   const price = losses.unit === null ? 1 : (overview?.totals.last?.reserves[0]?.priceUsd ?? null);
-  return unvalued > 0 || price === null ? null : amount * price;
+  return { recentUsd: amount * (price ?? 0), isPartial: unvalued > 0 || price === null };
 }
 
 export function findLosses(pool: PoolView, moment: Moment): Finding[] {
@@ -35,32 +40,27 @@ export function findLosses(pool: PoolView, moment: Moment): Finding[] {
   const loans = pool.overview?.loans.last;
   const { badDebtUsd = 0, oldBadDebtUsd = 0, debtUsd = totals?.borrowedUsd ?? 0 } = loans ?? {};
   const unpaidUsd = totals?.writtenOffUsd ?? 0;
-  const recentUsd = findRecentUsd(pool);
+  const { recentUsd, isPartial } = findRecent(pool);
 
+  // What was written off today may be among the unpaid debt.
   const notableUsd = NOTABLE_LOSS * debtUsd;
-  const isNotable = badDebtUsd + unpaidUsd > notableUsd;
+  const isNotable = badDebtUsd + Math.max(unpaidUsd, recentUsd) > notableUsd;
   const isGrave =
-    badDebtUsd - oldBadDebtUsd + (recentUsd ?? 0) > notableUsd ||
-    badDebtUsd + unpaidUsd > NOTABLE_DEBT * debtUsd;
-  const level = isGrave ? "danger" : "caution";
+    badDebtUsd - oldBadDebtUsd + recentUsd > notableUsd || badDebtUsd + unpaidUsd > NOTABLE_DEBT * debtUsd;
+  const describe = (amount: number, what: string): Finding[] =>
+    isNotable && amount > 0 ? [[isGrave ? "danger" : "caution", `${usd(amount)} of debt ${what}.`]] : [];
 
-  const ofTotals: Finding[] = [];
-  if (totals?.writtenOffUsd === null || recentUsd === null)
-    ofTotals.push(["unknown", "The pool may have written off debt, of which the amount is unknown."]);
-  if (isNotable && unpaidUsd > 0)
-    ofTotals.push([level, `${usd(unpaidUsd)} of debt was written off, and nobody has covered it.`]);
-
-  const ofDay: Finding[] =
-    recentUsd !== null && recentUsd > notableUsd && ofTotals.length === 0
-      ? [[level, `${usd(recentUsd)} of debt was written off in the last day.`]]
-      : [];
-  const ofLoans: Finding[] =
-    isNotable && badDebtUsd > 0 ? [[level, `${usd(badDebtUsd)} of debt is not covered by collateral.`]] : [];
+  const isAllUnpaid = recentUsd <= unpaidUsd * (1 + PRICE_DRIFT);
+  const gaps: Finding[] = [];
+  if (totals?.writtenOffUsd === null || isPartial)
+    gaps.push(["unknown", "Some written-off debt could not be valued."]);
+  if (pool.awaitsLosses) gaps.push(["unknown", "This node has not read the last day's write-offs yet."]);
 
   return [
-    ...addAge(ofTotals, totals, moment),
-    ...ofDay,
-    ...addAge([...ofLoans, ...findThreats(pool)], loans, moment),
+    ...addAge(describe(unpaidUsd, "was written off, and nobody has covered it"), totals, moment),
+    ...describe(isAllUnpaid ? 0 : recentUsd, "was written off in the last day"),
+    ...addAge([...describe(badDebtUsd, "is not covered by collateral"), ...findThreats(pool)], loans, moment),
+    ...gaps,
   ];
 }
 

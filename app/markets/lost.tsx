@@ -1,6 +1,6 @@
 import type { LossSum, PoolLosses } from "../../committee/page/timeline/types.ts";
 import { Fold, Table } from "../chart.tsx";
-import { compact, count, moment, percent, span, usd, withNames } from "../format.ts";
+import { compact, moment, percent, span, usd, withNames } from "../format.ts";
 import type { PoolView } from "./pools.ts";
 
 /** Whether there is anything to show above what is at stake. */
@@ -69,7 +69,7 @@ function Hours({ hours, liquidations, repayments, writeOffs }: PoolLosses) {
     sum.count === 0 ? "none" : `${sum.count} for ${formatSum(sum, "amount")}, cost ${formatSum(sum, "cost")}`;
 
   return (
-    <Fold title={`The last ${count(hours.length, "hour")} with any`}>
+    <Fold title="The latest, hour by hour">
       {() => (
         <>
           <Table
@@ -84,7 +84,7 @@ function Hours({ hours, liquidations, repayments, writeOffs }: PoolLosses) {
             The cost is what the collateral that a borrower gave was worth beyond the repaid debt, at the
             pool's prices of that block. The two kinds hit different loans, so their difference is no measured
             saving.
-            {unvalued > 0 && ` The endpoint no longer has the prices for ${unvalued} of them.`}
+            {unvalued > 0 && ` The prices for ${unvalued} of them could not be read.`}
           </p>
         </>
       )}

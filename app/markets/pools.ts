@@ -39,6 +39,8 @@ export interface PoolView {
   readonly lastAction: TimelineEntry | undefined;
   /** Undefined if they are unknown. */
   readonly losses: PoolLosses | undefined;
+  /** Whether the timeline answers, but has not read the last day's write-offs. */
+  readonly awaitsLosses: boolean;
 }
 
 export interface AssetView {
@@ -88,6 +90,7 @@ export function listPools(sources: Sources): PoolView[] {
           ? undefined
           : timeline.entries.find(({ pool, by }) => pool === address && by !== "liquidator" && by !== "pool"),
       losses: timeline?.losses?.find((one) => one.pool === address),
+      awaitsLosses: timeline !== null && (timeline.losses?.some(({ hasWholeDay }) => !hasWholeDay) ?? true),
     };
 
     return {

@@ -1,5 +1,6 @@
 // Liquidations and write-offs, as a pool's events tell them. Each protocol has a losses.ts.
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
+import { isPause } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
@@ -48,9 +49,11 @@ export interface Losses {
   readonly open: (pool: Hex, at: PinnedReader) => Promise<LossReader>;
 }
 
-/** For a figure of the past, which an endpoint may refuse. */
-export const orUnknown = (reading: Promise<number>, { signal }: PinnedReader): Promise<number> =>
-  reading.catch((error: unknown) => {
-    if (signal.aborted || !(error instanceof BreakwaterError)) throw error;
+/** For a figure of the past, which an endpoint may have forgotten. A rate limit or an outage rejects, so that it is read again. */
+export const orUnknown = (reading: Promise<number>, { reader, signal }: PinnedReader): Promise<number> =>
+  reading.catch(async (error: unknown) => {
+    if (signal.aborted || isPause(error) || !(error instanceof BreakwaterError)) throw error;
+
+    await reader.head(signal);
     return NaN;
   });

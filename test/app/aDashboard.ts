@@ -67,14 +67,14 @@ export const aRestriction = (secondsAgo: number, more: Partial<Restriction> = {}
 const NO_LOSS: LossSum = { count: 0, unvalued: 0, amount: 0, cost: 0 };
 
 /** A timeline with one write-off of today, and with liquidations and early repayments. */
-export function someLosses(writeOff: Partial<LossSum>): Partial<TimelineState> {
+export function someLosses(writeOff: Partial<LossSum>, hasWholeDay = true): Partial<TimelineState> {
   const time = Math.floor(Date.now() / 1_000);
   const writeOffs = { ...NO_LOSS, count: 1, ...writeOff };
   const sums = {
     liquidations: { ...NO_LOSS, count: 12, amount: 1_330_000, cost: 66_500 },
     repayments: { ...NO_LOSS, count: 7, amount: 200_000, cost: 2_000 },
   };
-  const span = { pool: POOL, since: time - 3 * DAY, unit: null };
+  const span = { pool: POOL, since: time - 3 * DAY, unit: null, hasWholeDay };
 
   return { losses: [{ ...span, ...sums, writeOffs, writeOffsOfDay: writeOffs, hours: [{ time, ...sums }] }] };
 }
@@ -180,6 +180,6 @@ export function someAnswers(changes: Changes = {}): Answers {
   return {
     state: aState({ markets, ...changes.state }),
     dashboard: { pools: [pool], trends: Object.fromEntries(markets.map(({ id }) => [id, trend])) },
-    timeline: { entries: [], completeSince: 0, restrictions: [], ...changes.timeline },
+    timeline: { entries: [], completeSince: 0, restrictions: [], losses: [], ...changes.timeline },
   };
 }

@@ -145,7 +145,7 @@ describe("The verdict on a pool", () => {
       /USD 9,000.*written off/,
     ],
     ["only dust is unpaid", { totals: { writtenOffUsd: 90 } }, "calm", /risk is normal/],
-    ["a write-off has no price", { totals: { writtenOffUsd: null } }, "unknown", /may have written off/],
+    ["a write-off has no price", { totals: { writtenOffUsd: null } }, "unknown", /could not be valued/],
     [
       "lenders bore a write-off today",
       { timeline: someLosses({ amount: 9_000 }) },
@@ -156,13 +156,31 @@ describe("The verdict on a pool", () => {
       "today's write-off is unvalued",
       { timeline: someLosses({ unvalued: 1 }) },
       "unknown",
-      /may have written off/,
+      /could not be valued/,
     ],
     [
       "bad debt was last seen an hour ago",
       { loans: { badDebtUsd: 9_000, time: Date.now() / 1_000 - 3_700 } },
       "danger",
       /As of 1\sh.* ago: USD 9,000/,
+    ],
+    [
+      "an unvalued one joins a large one",
+      { timeline: someLosses({ amount: 5e5, unvalued: 1 }) },
+      "danger",
+      /500,000.*valued/,
+    ],
+    [
+      "half of the new bad debt has been written off",
+      { loans: { badDebtUsd: 2_500 }, timeline: someLosses({ amount: 2_500 }) },
+      "danger",
+      /last day.*not covered/,
+    ],
+    [
+      "less than a day's losses are read",
+      { timeline: someLosses({}, false) },
+      "unknown",
+      /last day's write-offs/,
     ],
     ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],
     ["score and spread reach the alarm level", { scoreBps: 41_00 }, "danger", /alarm level/],
@@ -191,6 +209,15 @@ describe("The verdict on a pool", () => {
       expect(verdict.findings.join(" ")).to.match(words);
     });
   }
+
+  it("is unknown while the timeline has no sums of losses", () => {
+    const { state, dashboard } = someAnswers();
+    const timeline = { entries: [], completeSince: null, restrictions: [] };
+    const [pool] = listPools({ dashboard, timeline, markets: state.markets, now: state.block.time });
+
+    const situation = { ...state, now: state.block.time, isOutdated: false, isRecording: false };
+    expect(judgePool(pool!, situation).level).to.equal("unknown");
+  });
 
   it("is calm only while the node answers", () => {
     expect([judge({}).level, judge({}, true).level]).to.deep.equal(["calm", "unknown"]);

@@ -78,7 +78,7 @@ describe("The tab Markets", () => {
       for (const text of ["is in danger", "nobody has covered it", "LTV cut: WETH", ...sums])
         await expectOnFirstScreen(page, text);
 
-      await page.getByText("The last 1 hour with any").click();
+      await page.getByText("hour by hour").click();
       await says(page, "no measured saving");
       await expectUsable(page);
     });
@@ -88,7 +88,7 @@ describe("The tab Markets", () => {
     const settings = [1, 2, 3, 4, 5, 6].map((i) =>
       anEntry(HOUR + i, { by: "admin", kind: "setting", action: `Set number ${i}.` }),
     );
-    const entries = [anEntry(HOUR, { by: "admin" }), ...settings];
+    const entries = settings.toSpliced(3, 0, anEntry(HOUR, { by: "admin" }));
 
     return visit({ path: "markets", routes: createRoutes({ timeline: { entries } }) }, async (page) => {
       await says(page, "6 settings within an hour");

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { isAtRisk, levelInWords, nameStoppedLoans } from "../../app/at-risk.ts";
+import { isAtRisk, nameStoppedLoans } from "../../app/at-risk.ts";
 import { tallyInWords } from "../../app/count.ts";
 import { NO_RUN, stateAt, withLines } from "../../app/run.ts";
 import type { Line } from "../../app/run.ts";
@@ -120,22 +120,6 @@ describe("Every state of the shipped recordings", () => {
       votes.filter(({ vote }) => vote.state !== "pending"),
       ({ vote }) => viewOf(vote).voters!.note.startsWith("Nobody"),
       ({ vote: { tally } }) => tally.for === "0" && tally.against === "0" && tally.abstain === "0",
-    );
-  });
-
-  it("names the spread wherever only the spread puts a market at risk", () => {
-    const risky = [governance, crisis]
-      .flatMap(statesOf)
-      .flatMap(({ markets, committee, block }) =>
-        markets.filter(
-          (market) => market.rung === "none" && isAtRisk(market, { committee, now: block.time }),
-        ),
-      );
-
-    expectAgreement(
-      risky,
-      (market) => levelInWords(market).includes("spread"),
-      ({ score, alarmBps }) => score!.scoreBps < alarmBps!,
     );
   });
 

@@ -3,7 +3,7 @@ import type { Locator, Page } from "playwright-core";
 import { missingIn } from "../../committee/page/state.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { someAnswers } from "./aDashboard.ts";
-import { aMarket, aState, aVote } from "./aState.ts";
+import { aState, aVote } from "./aState.ts";
 import { LOOKS, expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
 import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
 import { DEFEATED, DRAIN, HARMLESS, PENDING, UNSCORED, toWei, withTally } from "./voteCases.ts";

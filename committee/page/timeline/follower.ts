@@ -121,15 +121,17 @@ export class TimelineFollower {
   /** Visitors share the sums until the timeline has moved at one of its ends. */
   #summarizeLosses(since: number): readonly PoolLosses[] {
     const { hash = "", timestamp = 0n } = this.#newest.value ?? {};
-    const key = `${hash} ${since}`;
+    const hasWholeDay = BigInt(since) <= timestamp - DAY_S || this.#history.reaches(this.#oldestBlock);
+    const key = `${hash} ${since} ${hasWholeDay}`;
 
     if (this.#losses?.key !== key) {
       const pools = listPoolSources(this.#sources.value ?? {}).filter(
         ({ lossEmitters }) => lossEmitters !== undefined,
       );
-      const all = pools.map(({ pool }) =>
-        summarizeLosses(this.#tables.losses, pool, since, Number(timestamp)),
-      );
+      const all = pools.map(({ pool }) => ({
+        ...summarizeLosses(this.#tables.losses, pool, since, Number(timestamp)),
+        hasWholeDay,
+      }));
       this.#losses = { key, all };
     }
 
@@ -189,16 +191,20 @@ export class TimelineFollower {
   async #readPast(head: Block, deps: HistoryDeps): Promise<void> {
     if (this.#past.running !== null || this.#newest.value === null) return;
 
-    const { pools, proposals } = this.#deps.config;
-    const starts = [...pools, ...(proposals?.governors ?? [])].map(({ fromBlock }) => fromBlock);
-    const oldest =
-      pools.length === 0 && this.#markets.length > 0 ? 0 : (starts.toSorted((a, b) => a - b)[0] ?? 0);
-
     const read = (): Promise<void> =>
-      this.#history.readBack(head, BigInt(oldest), deps).catch((error: unknown) => {
+      this.#history.readBack(head, this.#oldestBlock, deps).catch((error: unknown) => {
         if (this.#isWanted()) throw error;
       });
     await waitAtMost(STEP_MS, this.#past.update(String(this.#visitedAt) + head.hash, read));
+  }
+
+  get #oldestBlock(): bigint {
+    const { pools, proposals } = this.#deps.config;
+    const starts = [...pools, ...(proposals?.governors ?? [])].map(({ fromBlock }) => fromBlock);
+
+    return BigInt(
+      pools.length === 0 && this.#markets.length > 0 ? 0 : (starts.toSorted((a, b) => a - b)[0] ?? 0),
+    );
   }
 
   #openHistoryDeps(head: Block): HistoryDeps {

@@ -29,6 +29,8 @@ interface Progress {
   readonly next: bigint;
   /** Before this block, some were skipped. Reading back may still find them. */
   readonly gapEnd?: bigint;
+  /** Equals `next`, unless an earlier release, which reads no losses, has gone on since. */
+  readonly lossesNext?: bigint;
 }
 
 /** What one block adds to the store. */
@@ -65,6 +67,10 @@ export class History {
 
   get since(): number | null {
     return this.#progress?.firstTime ?? null;
+  }
+
+  reaches(block: bigint): boolean {
+    return this.#progress !== null && this.#progress.first <= block;
   }
 
   /** From this block on, no entry is missing between the stored ones. */
@@ -172,7 +178,8 @@ export class History {
     const hasNewSource = !new Set(listEmitters(current)).isSubsetOf(
       new Set(listEmitters(known?.sources ?? {})),
     );
-    if (known !== null && isSameChain && !hasNewSource && known.first <= next) return { ...known, next };
+    const isWhole = known !== null && known.lossesNext === known.next && known.first <= next;
+    if (isWhole && isSameChain && !hasNewSource) return { ...known, next };
 
     const progress = {
       sources: { ...known?.sources, ...current },
@@ -237,7 +244,11 @@ export class History {
 
   /** The progress never passes an entry that was not written. */
   #save(change: Partial<Progress>, write: () => void): void {
-    const progress = { ...this.#progress, ...change } as Progress;
+    const progress = {
+      ...this.#progress,
+      ...change,
+      ...(change.next !== undefined && { lossesNext: change.next }),
+    } as Progress;
 
     this.#tables.transact(() => {
       write();

@@ -10,8 +10,12 @@ export const LOSS_SECONDS = 30 * 86_400;
 const DAY_S = 86_400;
 const MOST_HOURS = 24;
 
-export const formatValue = (value: number, unit: string | null): string =>
-  unit === null ? `USD ${formatAmount(value)}` : `${formatAmount(value)} ${unit}`;
+export function formatValue(value: number, unit: string | null): string {
+  if (unit !== null) return `${formatAmount(value)} ${unit}`;
+
+  const digits = Math.abs(value) < 10 ? 2 : 0;
+  return `USD ${value.toLocaleString("en-US", { minimumFractionDigits: digits, maximumFractionDigits: digits })}`;
+}
 
 const countTimes = (count: number): string =>
   count === 1 ? "once" : `${count.toLocaleString("en-US")} times`;
@@ -20,7 +24,7 @@ function describeHour({ kind, count, unvalued, amount, cost, unit }: LossHour): 
   const isUnknown = unvalued === count;
   const debt = `${unvalued > 0 ? "at least " : ""}${formatValue(amount, unit)} of debt`;
 
-  if (kind === "write-off") return isUnknown ? "Debt may have been written off." : `Wrote off ${debt}.`;
+  if (kind === "write-off") return isUnknown ? "Wrote off debt." : `Wrote off ${debt}.`;
 
   const lead = `Liquidated ${countTimes(count)} in this hour`;
   return isUnknown ? `${lead}.` : `${lead}, for ${debt}. That cost borrowers ${formatValue(cost, unit)}.`;
@@ -63,7 +67,12 @@ function sum(hours: readonly LossHour[], kind: LossKind): LossSum {
   return { count: add("count"), unvalued: add("unvalued"), amount: add("amount"), cost: add("cost") };
 }
 
-export function summarizeLosses(table: LossTable, pool: Hex, completeSince: number, now: number): PoolLosses {
+export function summarizeLosses(
+  table: LossTable,
+  pool: Hex,
+  completeSince: number,
+  now: number,
+): Omit<PoolLosses, "hasWholeDay"> {
   const since = Math.max(completeSince, now - LOSS_SECONDS);
   const hours = table.listHours({ pool, from: since }, Number.MAX_SAFE_INTEGER);
   const byHour = [

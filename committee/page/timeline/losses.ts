@@ -21,14 +21,14 @@ export type UndatedLoss = Omit<StoredLoss, "time">;
 
 type LoggedLoss = Omit<Loss, "kind" | "event"> & { readonly kind: LossKind; readonly log: ChainLog };
 
-const DAY_S = 86_400n;
+const HOUR_S = 3_600n;
 
-/** A pool's assets and markets change seldom, so they are read once a day. */
-const keepForADay = <Answer>(
+/** A pool's assets and markets change seldom, so they are read at most once an hour. */
+const keepForAnHour = <Answer>(
   key: string,
   { lookups, head }: DraftDeps,
   read: () => Promise<Answer>,
-): Promise<Answer> => lookups.keep(key, read, head.timestamp / DAY_S);
+): Promise<Answer> => lookups.keep(key, read, head.timestamp / HOUR_S);
 
 export async function describeLosses(
   logs: readonly ChainLog[],
@@ -70,7 +70,7 @@ async function readLosses(
   }
   if (losses === undefined || logsByEvent.size === 0) return [];
 
-  const reader = await keepForADay(`losses of ${pool}`, deps, () => losses.open(pool, deps.at));
+  const reader = await keepForAnHour(`losses of ${pool}`, deps, () => losses.open(pool, deps.at));
   return (await reader.read([...logsByEvent.keys()], block)).flatMap(({ event, ...loss }) => {
     const log = logsByEvent.get(event);
     return log === undefined ? [] : { ...loss, log };
@@ -118,7 +118,7 @@ async function value(
 
   const { list, countsInUsd } = PROTOCOLS[protocol];
   const { lookups, at } = deps;
-  const listings = await keepForADay(`assets of ${pool}`, deps, () => list(pool, at, []));
+  const listings = await keepForAnHour(`assets of ${pool}`, deps, () => list(pool, at, []));
   const lent = countsInUsd ? undefined : listings?.lent;
   const unit = lent === undefined ? null : (await lookups.name(pool, lent, at)).name;
 

@@ -18,6 +18,8 @@ export interface TimelineState {
 export interface PoolLosses {
   readonly pool: Hex;
   readonly since: number;
+  /** Whether they reach back a day, or to the first block that the node reads. */
+  readonly hasWholeDay: boolean;
   /** The name of the token in which the figures count; null for dollars. */
   readonly unit: string | null;
   readonly liquidations: LossSum;

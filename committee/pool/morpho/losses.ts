@@ -49,6 +49,10 @@ export const morphoLosses: Losses = {
       ];
     }
 
+    /** Other bad debt may be of a market that the vault has left since, and a removal is usually harmless. */
+    const provesLoss = ({ name, args }: LossEvent): boolean =>
+      name === "BurnShares" || (name === "Liquidate" && collaterals.has(args["id"] as Hex));
+
     async function readLost({ rpc, at: then, read }: EventBlock): Promise<number> {
       const to = await read();
 
@@ -57,13 +61,12 @@ export const morphoLosses: Losses = {
 
     async function read(events: readonly LossEvent[], block: EventBlock): Promise<Loss[]> {
       const liquidations = events.flatMap(toLiquidation);
-      const event = events.find(
-        ({ name, args }) =>
-          name !== "Liquidate" || (collaterals.has(args["id"] as Hex) && args["lost"] !== 0n),
-      );
+      const suspects = events.filter(({ name, args }) => name !== "Liquidate" || args["lost"] !== 0n);
+      const event = suspects.find(provesLoss) ?? suspects[0];
+      if (event === undefined) return liquidations;
 
-      const tokens = event === undefined ? 0 : await orUnknown(readLost(block), block.at);
-      if (event === undefined || tokens === 0) return liquidations;
+      const tokens = await orUnknown(readLost(block), block.at);
+      if (tokens === 0 || (Number.isNaN(tokens) && !provesLoss(event))) return liquidations;
 
       return [...liquidations, { kind: "write-off", event, debt: { asset: token, tokens }, taken: [] }];
     }

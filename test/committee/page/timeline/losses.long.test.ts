@@ -1,0 +1,107 @@
+// test/protocols/write-offs.long.test.ts has the figures of every protocol. Here the endpoint or the node's past is unkind.
+import { expect } from "chai";
+import { ChainError } from "../../../../committee/chain/errors.ts";
+import type { Rpc } from "../../../../committee/chain/rpc.ts";
+import { fromJson, toJson } from "../../../../committee/lib/json.ts";
+import type { TimelineDeps } from "../../../../committee/page/timeline/routes.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { openRow } from "../../../protocols/suite.ts";
+import type { WorldOf } from "../../../protocols/suite.ts";
+import { HELD_USD, LEFT_USD, OWED_USD, WRITE_OFFS } from "../../../protocols/write-offs.ts";
+import type { Way } from "../../../protocols/write-offs.ts";
+import { aPoolConfig, aTimelineReader } from "./aTimelineReader.ts";
+
+const DEFICIT = "a liquidation that leaves a deficit";
+const PRUNED = new ChainError("RPC_REFUSED", "missing trie node");
+const RATE_LIMIT = new ChainError("NO_ENDPOINT", "too many requests", { pauseMs: 60_000 });
+
+async function aBadLoan(name: "aave" | "metaMorpho") {
+  const guarded = await openRow(name);
+  const { connection, pool } = guarded;
+  const [collateral] = pool.collaterals;
+  const borrower = await connection.ethers.provider.getSigner(10);
+
+  await collateral.supply(borrower, HELD_USD);
+  await collateral.borrow(borrower, OWED_USD);
+  await collateral.setPrice((collateral.usd * LEFT_USD) / HELD_USD);
+
+  const ways: Readonly<Record<string, Way<never>>> = WRITE_OFFS[name];
+  const pools = aPoolConfig(pool.address, name === "aave" ? "aave" : "morpho");
+
+  async function readWriteOffs(overrides: Partial<TimelineDeps> = {}) {
+    const timeline = await aTimelineReader(connection, { pools }, overrides);
+    const { losses } = await timeline.read();
+    await timeline.close();
+
+    return losses![0]!.writeOffs;
+  }
+
+  /** An endpoint that answers each call of an old block with the next of these errors, if there is one. */
+  function failOldCalls(nextError: () => Error | undefined): TimelineDeps["rpc"] {
+    const rpc = hardhatRpc(connection.provider);
+    const send: Rpc["send"] = (method, params, signal) => {
+      const error = method === "eth_call" && typeof params[1] === "string" ? nextError() : undefined;
+      return error === undefined ? rpc.send(method, params, signal) : Promise.reject(error);
+    };
+
+    return { send, head: rpc.head.bind(rpc), block: rpc.block.bind(rpc), call: rpc.call.bind(rpc) };
+  }
+
+  return {
+    connection,
+    world: pool.world as WorldOf<"metaMorpho">,
+    lose: (way: string) => ways[way]!(pool.world as never, { ...guarded, collateral, borrower }),
+    readWriteOffs,
+    failOldCalls,
+  };
+}
+
+describe("The timeline's write-offs", function () {
+  this.timeout(180_000);
+
+  it("are unvalued on a pruned endpoint, but are read again after a rate limit", async () => {
+    const { lose, readWriteOffs, failOldCalls } = await aBadLoan("aave");
+    const { uncovered } = await lose(DEFICIT);
+    const limits = [RATE_LIMIT];
+
+    expect(await readWriteOffs({ rpc: failOldCalls(() => PRUNED) })).to.include({ count: 1, unvalued: 1 });
+
+    // A failed reading is repeated after two minutes.
+    const clock = { now: () => 100 * performance.now() };
+    const { amount } = await readWriteOffs({ rpc: failOldCalls(() => limits.pop()), clock });
+    expect(Math.round(amount)).to.equal(Math.round(uncovered!));
+    expect(limits).to.deep.equal([]);
+  });
+
+  it("are read back after an earlier release has gone on without them", async () => {
+    const { connection, lose, readWriteOffs } = await aBadLoan("aave");
+    const store = openSqliteStore(":memory:");
+    expect((await readWriteOffs({ store })).count).to.equal(0);
+
+    await lose(DEFICIT);
+    await connection.networkHelpers.mine(300);
+    const next = BigInt(await connection.ethers.provider.getBlockNumber()) - 100n;
+    const tables = store.openTimeline();
+    tables.saveProgress(toJson({ ...(fromJson(tables.readProgress()!) as object), next }));
+
+    expect((await readWriteOffs({ store })).count).to.equal(1);
+  });
+
+  it("stay when a vault has left the market", async () => {
+    const { lose, readWriteOffs } = await aBadLoan("metaMorpho");
+    const badDebt = await lose("a liquidation with bad debt");
+    const removed = await lose("the market's forced removal");
+
+    const { count, amount } = await readWriteOffs();
+    expect(count).to.equal(2);
+    expect(Math.round(amount)).to.be.closeTo(Math.round(badDebt.settled! + removed.settled!), 1);
+  });
+
+  it("gain none by a new order of a vault's markets, also on a pruned endpoint", async () => {
+    const { world, readWriteOffs, failOldCalls } = await aBadLoan("metaMorpho");
+    await world.vault.updateWithdrawQueue([1, 0, 2, 3]);
+
+    expect((await readWriteOffs({ rpc: failOldCalls(() => PRUNED) })).count).to.equal(0);
+  });
+});
