@@ -31,6 +31,9 @@ import {MarketId} from "./types/MarketId.sol";
 contract ShadowLedger is IShadowLedger, ICommittingShadowLedger, EIP712 {
     using BitMaps for BitMaps.BitMap;
 
+    /// @dev Two bytes for each of an oracle's 64 markets. Keepers send a forecast once for each market, so it must be short.
+    uint256 private constant MAX_SCORES_SIZE = 128;
+
     /// @notice Knows outcomes and the committee's medians.
     ISkillLedger public immutable ledger;
     /// @notice Says which models are in shadow.
@@ -61,7 +64,10 @@ contract ShadowLedger is IShadowLedger, ICommittingShadowLedger, EIP712 {
 
     function commit(ShadowObservation calldata observation, bytes32 r, bytes32 vs) external override {
         // Check:
-        (address signer, , bytes32 digest) = _findSigner(observation, r, vs);
+        (address signer, uint8 member, bytes32 digest) = _findSigner(observation, r, vs);
+        uint256 size = observation.scores.length;
+        if (size > MAX_SCORES_SIZE) revert IRiskOracle.WrongScoresLength(member, size, MAX_SCORES_SIZE);
+
         uint256 earliest = observation.observedAt;
         if (block.timestamp < earliest) revert CommittedTooEarly(block.timestamp, earliest);
         uint256 latest = earliest + _roundLength / 2;

@@ -211,6 +211,15 @@ describe("ShadowLedger", () => {
     await expect(commit(suite, forecast)).to.be.revertedWithCustomError(suite.shadow, "CommittedTooEarly");
   });
 
+  it("R14 takes no commitment that is too long for keepers to send", async () => {
+    const suite = await load();
+    const forecast = forecastOf(await aWitnessedRound(ethers, suite), `0x${"00".repeat(130)}`);
+
+    await expect(commit(suite, forecast))
+      .to.be.revertedWithCustomError(suite.shadow, "WrongScoresLength")
+      .withArgs(0, 130, 128);
+  });
+
   it("R14 takes a commitment for half a round, and then reverts with CommittedTooLate", async () => {
     const suite = await load();
     const round = await aWitnessedRound(ethers, suite);

@@ -124,7 +124,7 @@ describe("A model in shadow", function () {
     expect(medianBps).to.equal(score);
     expect(scoreBps).to.be.above(10n * score);
     const { gasUsed } = await counted[0]!.getTransactionReceipt();
-    process.stdout.write(`      a witness and two counted markets: ${gasUsed} gas\n`);
+    process.stdout.write(`      a commitment and two counted markets: ${gasUsed} gas\n`);
 
     const [record] = (await onPage())!.records;
     expect(record).to.include({ member: 0, forecasts: 2 });

@@ -274,12 +274,13 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "CommitteeRules.quorumOf": "Of the whole roster only f is asked for.",
     "SpendingLog.add": "`push` returns the sum before, which was read to add to, and the sum written.",
     "RiskParameterFeed.bind": "A type that is known already stays as it is.",
-    "ObservationHash._checkSigner, ShadowLedger._verify, EmergencyOrders.checkSigners":
+    "ObservationHash._checkSigner, ShadowLedger._findSigner, EmergencyOrders.checkSigners":
       "A malformed signature recovers zero, which is no member's key: the error code adds nothing.",
     "EquivocationProof._recover":
       "A malformed signature recovers zero, which is refused by name in the next line.",
     "SkillLedger.closeEpoch":
       "Weights depend neither on how many models a report needs nor on suspensions: the suspended are judged by what they signed before.",
+    "ObservationBatch.verify": "A wrong signature reverts, and the observation's digest is not needed.",
     "SkillTally._begin": "Who voted is counted in `_judge`; of the tally only the median is kept.",
     "EquivocationCourt._suspend":
       "The court asks whether the member is suspended; how it is configured has no bearing on its guilt.",
@@ -302,7 +303,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
-    "CompoundV2PauseAdapter._isWoundDown, HookSuccessor.constructor, PauseGuardian._ask":
+    "CompoundV2PauseAdapter._isWoundDown, HookSuccessor.constructor, PauseGuardian._ask, SkillLedger.constructor":
       "Asks whether a contract has the function.",
     "GovernorRehearsal.rehearse": "A step that fails is part of the result.",
     "CompoundV2PauseAdapter._send": "A refusal may revert or return a code, so the switch is read back.",
