@@ -16,8 +16,9 @@ import type { Dao } from "../../proposals/chain/dao.ts";
 import type { CreatedProposal, GovernorLog } from "../../proposals/chain/governor-log.ts";
 import { findUnderWay } from "../../proposals/chain/under-way.ts";
 import { GapSearch } from "./gap-search.ts";
-import { findNews, findNewsOfSearch } from "./news.ts";
+import { findNews } from "./news.ts";
 import type { News, Told } from "./news.ts";
+import { findNewsOfSearch } from "./provisional-news.ts";
 import { Reviews, identify } from "./reviews.ts";
 import type { ReviewsDeps } from "./reviews.ts";
 import { createChangeCheck, isNearDeadline } from "./changes.ts";
@@ -262,9 +263,9 @@ export class GovernorWatch {
     const isUntold = this.#isUntold(proposal);
     const before = isUntold ? undefined : this.#told.all.get(key);
     const awaitsFinal = this.#deps.events.findDelay !== undefined;
-    // An alert that the webhook has dropped is repeated by the first provisional review, and again by the first final one.
+    // An alert that the webhook has dropped is repeated by the first review. It stays untold until a final one.
     const isEarly = awaitsFinal && vote.isProvisional === true;
-    const beginsAnew = isUntold && !(isEarly && this.#repeatedEarly.has(key));
+    const beginsAnew = isUntold && !this.#repeatedEarly.has(key);
     const early = beginsAnew ? undefined : this.#toldEarly.all.get(key);
 
     // A log that does not finish its search by itself may never give a final review.

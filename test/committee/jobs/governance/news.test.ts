@@ -1,6 +1,8 @@
 import { expect } from "chai";
-import { findNews, findNewsOfSearch } from "../../../../committee/jobs/governance/news.ts";
-import type { News, Tellings, Told } from "../../../../committee/jobs/governance/news.ts";
+import { findNews } from "../../../../committee/jobs/governance/news.ts";
+import type { News, Told } from "../../../../committee/jobs/governance/news.ts";
+import { findNewsOfSearch } from "../../../../committee/jobs/governance/provisional-news.ts";
+import type { Tellings } from "../../../../committee/jobs/governance/provisional-news.ts";
 import type { Review } from "../../../../committee/page/review.ts";
 import type { RiskClass } from "../../../../committee/page/types.ts";
 import { blockAt } from "../../proposals/chain/aChainOfLogs.ts";
