@@ -1,8 +1,6 @@
 // Liquidations and write-offs, as a pool's events tell them. Each protocol has a losses.ts.
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
-import { isPause } from "../chain/rpc.ts";
 import type { Rpc } from "../chain/rpc.ts";
-import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { EventArguments } from "./controls.ts";
 
@@ -35,6 +33,8 @@ export interface EventBlock {
   readonly rpc: Pick<Rpc, "send" | "block">;
   readonly at: PinnedReader;
   readonly read: () => Promise<Block>;
+  /** NaN if a reading of this block rejects. Its events are then read again later. */
+  readonly orUnknown: (reading: Promise<number>) => Promise<number>;
 }
 
 export interface LossReader {
@@ -48,12 +48,3 @@ export interface Losses {
   readonly events: readonly string[];
   readonly open: (pool: Hex, at: PinnedReader) => Promise<LossReader>;
 }
-
-/** For a figure of the past, which an endpoint may have forgotten. A rate limit or an outage rejects, so that it is read again. */
-export const orUnknown = (reading: Promise<number>, { reader, signal }: PinnedReader): Promise<number> =>
-  reading.catch(async (error: unknown) => {
-    if (signal.aborted || isPause(error) || !(error instanceof BreakwaterError)) throw error;
-
-    await reader.head(signal);
-    return NaN;
-  });

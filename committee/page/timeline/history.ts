@@ -11,6 +11,7 @@ import { decodeEvent, toQuery } from "./events.ts";
 import type { ChainLog } from "./events.ts";
 import { LOSS_SECONDS } from "./loss-entries.ts";
 import { describeLosses } from "./losses.ts";
+import { Retries } from "./retries.ts";
 import type { Row, Tables } from "./rows.ts";
 import { listEmitters } from "./sources.ts";
 import type { Sources } from "./sources.ts";
@@ -55,6 +56,7 @@ export class History {
   readonly #tables: Tables;
   /** Unsettled blocks are read again and again, but described once. */
   readonly #recent = new Map<string, Described>();
+  readonly #retries = new Retries();
   #progress: Progress | null;
   #head: Block | null = null;
 
@@ -133,8 +135,35 @@ export class History {
 
   /** Losses are read for fewer days than the rest. */
   async readBack(head: Block, oldest: bigint, deps: HistoryDeps): Promise<void> {
+    await this.#retryLosses(Number(head.timestamp), deps);
     await this.#readBackTo(Number(head.timestamp) - LOSS_SECONDS, oldest, true, deps);
     await this.#readBackTo(Number(head.timestamp) - YEAR_S, oldest, false, deps);
+  }
+
+  async #retryLosses(now: number, deps: HistoryDeps): Promise<void> {
+    const sources = this.#progress?.sources ?? {};
+
+    for (const { logs, time } of this.#retries.listDue(now)) {
+      const [{ blockHash, blockNumber }] = logs as [ChainLog];
+      await deps.pause();
+
+      const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
+      const { losses, lacksState } = await describeLosses(logs, events, sources, deps.getDraftDeps());
+      if (lacksState) {
+        this.#retries.noteFailure(logs, time, now);
+        continue;
+      }
+
+      const isCanonical = (await deps.rpc.block(BigInt(blockNumber), deps.signal))?.hash === blockHash;
+      this.#retries.forget(blockHash);
+      this.#recent.delete(`${blockHash} ${logs.length}`);
+      if (!isCanonical) continue;
+
+      this.#tables.transact(() => {
+        this.#tables.losses.removeBlocks(Number(blockNumber), Number(blockNumber));
+        this.#tables.losses.add(losses.map((loss) => ({ ...loss, time })));
+      });
+    }
   }
 
   async #readBackTo(time: number, oldest: bigint, withLosses: boolean, deps: HistoryDeps): Promise<void> {
@@ -226,18 +255,22 @@ export class History {
     await deps.pause();
     const draftDeps = deps.getDraftDeps();
     const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
-    const undated = withLosses ? await describeLosses(logs, events, sources, draftDeps) : [];
+    const { losses = [], lacksState = false } = withLosses
+      ? await describeLosses(logs, events, sources, draftDeps)
+      : {};
     // Morpho's events are of all its markets.
-    if (events.length + undated.length === 0) return NOTHING;
+    if (events.length + losses.length === 0 && !lacksState) return NOTHING;
 
     const time = Number(blockTimestamp) || (await readTime(BigInt(blockNumber), deps));
+    if (lacksState) this.#retries.noteFailure(logs, time, Number(draftDeps.head.timestamp));
+
     const transactions = [...Map.groupBy(events, ({ log }) => log.transactionHash).values()];
     const rows = (
       await Promise.all(transactions.map((own) => describeTransaction(own, time, draftDeps)))
     ).flat();
 
     if (this.#recent.size >= MOST_RECENT_BLOCKS) this.#recent.clear();
-    const described = { rows, losses: undated.map((loss) => ({ ...loss, time })) };
+    const described = { rows, losses: losses.map((loss) => ({ ...loss, time })) };
     this.#recent.set(key, described);
     return described;
   }

@@ -24,7 +24,7 @@ function describeHour({ kind, count, unvalued, amount, cost, unit }: LossHour): 
   const isUnknown = unvalued === count;
   const debt = `${unvalued > 0 ? "at least " : ""}${formatValue(amount, unit)} of debt`;
 
-  if (kind === "write-off") return isUnknown ? "Wrote off debt." : `Wrote off ${debt}.`;
+  if (kind === "write-off") return isUnknown ? "Debt may have been written off." : `Wrote off ${debt}.`;
 
   const lead = `Liquidated ${countTimes(count)} in this hour`;
   return isUnknown ? `${lead}.` : `${lead}, for ${debt}. That cost borrowers ${formatValue(cost, unit)}.`;

@@ -2,10 +2,10 @@
 import { id as hashOfText } from "ethers";
 import { pastBlock } from "../../chain/rounds.ts";
 import { deleveragerAbi } from "../../lib/abi.ts";
+import { BreakwaterError } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { ask, unitOf } from "../../pool/gauge.ts";
-import { orUnknown } from "../../pool/losses.ts";
 import type { Amount, EventBlock, Loss, LossEvent } from "../../pool/losses.ts";
 import { Past } from "../../pool/past.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
@@ -35,13 +35,22 @@ export async function describeLosses(
   events: readonly DecodedEvent[],
   sources: Sources,
   deps: DraftDeps,
-): Promise<UndatedLoss[]> {
+): Promise<{ readonly losses: readonly UndatedLoss[]; readonly lacksState: boolean }> {
   const { rpc, head, at } = deps;
   const number = BigInt(logs[0]?.blockNumber ?? 0);
-  const block = {
+  let lacksState = false;
+
+  const block: EventBlock = {
     rpc,
     at: new Past(rpc, head, at).at(number),
     read: () => pastBlock(rpc, number, at.signal),
+    orUnknown: (reading) =>
+      reading.catch((error: unknown) => {
+        if (at.signal.aborted || !(error instanceof BreakwaterError)) throw error;
+
+        lacksState = true;
+        return NaN;
+      }),
   };
 
   const ofPools = listPoolSources(sources).map(async (source) => {
@@ -52,7 +61,9 @@ export async function describeLosses(
 
     return value(losses.flat(), source, block, deps);
   });
-  return (await Promise.all(ofPools)).flat();
+  const losses = (await Promise.all(ofPools)).flat();
+
+  return { losses, lacksState };
 }
 
 async function readLosses(
@@ -138,7 +149,7 @@ async function value(
   }
 
   const readWorth = async ({ asset, tokens }: Amount): Promise<number> =>
-    asset === lent ? tokens : tokens * (await orUnknown(readPrice(asset), at));
+    asset === lent ? tokens : tokens * (await block.orUnknown(readPrice(asset)));
 
   const rows = losses.map(async (loss): Promise<UndatedLoss> => {
     const { kind, log, debt, taken, takenWorth } = loss;

@@ -1,6 +1,5 @@
 import { readView } from "../../chain/views.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { orUnknown } from "../losses.ts";
 import type { Amount, EventBlock, Loss, LossEvent, Losses } from "../losses.ts";
 import { marketAbi } from "./abi.ts";
 import { readComptroller, unitOf } from "./markets.ts";
@@ -28,9 +27,8 @@ export const compoundV2Losses: Losses = {
         return { kind: "write-off", event, debt: toAmount(address, Number(args["lost"])), taken: [] };
 
       const collateral = args["collateral"] as Hex;
-      const rate = await orUnknown(
+      const rate = await block.orUnknown(
         readView(marketAbi.at(collateral).exchangeRateStored(), block.at).then(Number),
-        block.at,
       );
       const taken = toAmount(collateral, (Number(args["shares"]) * rate) / 1e18);
 

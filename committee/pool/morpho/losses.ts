@@ -2,7 +2,6 @@ import { NOBODY } from "../../chain/logs.ts";
 import { readView, silence } from "../../chain/views.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { unitOf } from "../gauge.ts";
-import { orUnknown } from "../losses.ts";
 import type { EventBlock, Loss, LossEvent, Losses } from "../losses.ts";
 import { blueAbi, vaultAbi } from "./abi.ts";
 import { readVault } from "./vault.ts";
@@ -65,7 +64,7 @@ export const morphoLosses: Losses = {
       const event = suspects.find(provesLoss) ?? suspects[0];
       if (event === undefined) return liquidations;
 
-      const tokens = await orUnknown(readLost(block), block.at);
+      const tokens = await block.orUnknown(readLost(block));
       if (tokens === 0 || (Number.isNaN(tokens) && !provesLoss(event))) return liquidations;
 
       return [...liquidations, { kind: "write-off", event, debt: { asset: token, tokens }, taken: [] }];

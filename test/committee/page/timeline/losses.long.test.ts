@@ -5,6 +5,7 @@ import type { Rpc } from "../../../../committee/chain/rpc.ts";
 import { fromJson, toJson } from "../../../../committee/lib/json.ts";
 import type { TimelineDeps } from "../../../../committee/page/timeline/routes.ts";
 import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { openRow } from "../../../protocols/suite.ts";
 import type { WorldOf } from "../../../protocols/suite.ts";
@@ -14,7 +15,6 @@ import { aPoolConfig, aTimelineReader } from "./aTimelineReader.ts";
 
 const DEFICIT = "a liquidation that leaves a deficit";
 const PRUNED = new ChainError("RPC_REFUSED", "missing trie node");
-const RATE_LIMIT = new ChainError("NO_ENDPOINT", "too many requests", { pauseMs: 60_000 });
 
 async function aBadLoan(name: "aave" | "metaMorpho") {
   const guarded = await openRow(name);
@@ -50,6 +50,7 @@ async function aBadLoan(name: "aave" | "metaMorpho") {
 
   return {
     connection,
+    pools,
     world: pool.world as WorldOf<"metaMorpho">,
     lose: (way: string) => ways[way]!(pool.world as never, { ...guarded, collateral, borrower }),
     readWriteOffs,
@@ -60,19 +61,27 @@ async function aBadLoan(name: "aave" | "metaMorpho") {
 describe("The timeline's write-offs", function () {
   this.timeout(180_000);
 
-  it("are unvalued on a pruned endpoint, but are read again after a rate limit", async () => {
-    const { lose, readWriteOffs, failOldCalls } = await aBadLoan("aave");
-    const { uncovered } = await lose(DEFICIT);
-    const limits = [RATE_LIMIT];
+  for (const [name, way] of [
+    ["aave", DEFICIT],
+    ["metaMorpho", "the market's forced removal"],
+  ] as const)
+    it(`of ${name} get their amount once the endpoint gives old state again`, async () => {
+      const { connection, pools, lose, failOldCalls } = await aBadLoan(name);
+      const { uncovered, settled = uncovered } = await lose(way);
+      let error: Error | undefined = PRUNED;
 
-    expect(await readWriteOffs({ rpc: failOldCalls(() => PRUNED) })).to.include({ count: 1, unvalued: 1 });
+      const timeline = await aTimelineReader(connection, { pools }, { rpc: failOldCalls(() => error) });
+      const readSum = async () => (await timeline.read()).losses![0]!.writeOffs;
+      expect(await readSum()).to.include({ amount: 0, unvalued: name === "aave" ? 1 : 0 });
 
-    // A failed reading is repeated after two minutes.
-    const clock = { now: () => 100 * performance.now() };
-    const { amount } = await readWriteOffs({ rpc: failOldCalls(() => limits.pop()), clock });
-    expect(Math.round(amount)).to.equal(Math.round(uncovered!));
-    expect(limits).to.deep.equal([]);
-  });
+      error = undefined;
+      await connection.networkHelpers.mine(100, { interval: 12 });
+      await eventually("the write-off is valued", async () => (await readSum()).amount > 0);
+
+      const { count, amount } = await readSum();
+      expect([count, Math.round(amount / 10)]).to.deep.equal([1, Math.round(settled! / 10)]);
+      await timeline.close();
+    });
 
   it("are read back after an earlier release has gone on without them", async () => {
     const { connection, lose, readWriteOffs } = await aBadLoan("aave");
