@@ -28,7 +28,7 @@ const PATIENCE_MS = 10_000;
 
 const ALL_RESTING = new ChainError("NO_ENDPOINT", "Every endpoint asks to be left alone for a while.");
 const ALL_STALE = new ChainError("NO_ENDPOINT", "No endpoint that keeps up with the chain answers.");
-const isPause = (error: unknown): boolean =>
+export const isPause = (error: unknown): boolean =>
   error === ALL_RESTING || (error instanceof ChainError && error.data["pauseMs"] !== undefined);
 const NEVER_GIVEN = Symbol("no answer equals this");
 

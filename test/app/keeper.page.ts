@@ -99,7 +99,8 @@ describe("A reader of the tutorial on protecting a loan", function () {
     };
 
     expect(printed).to.include('"ready":true');
-    expect(status.deleverager).to.include({ borrowers: 1 });
+    // The reader's loan, and half of the 36 made-up ones.
+    expect(status.deleverager).to.include({ borrowers: 19 });
 
     await page.getByText(/^History/).click();
     await says(page, /A keeper repaid/, PATIENCE_MS);

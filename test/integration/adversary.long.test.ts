@@ -214,7 +214,7 @@ describe("The largest committee and report", () => {
     });
     const transaction = await suite.oracle.submit(await aReport(ethers, suite, { members, entry }));
     const { gasUsed, logs } = (await transaction.wait())!;
-    expect(logs.length).to.equal(65);
+    expect(logs.length).to.equal(66);
     expect(gasUsed < TRANSACTION_GAS_CAP, `it takes ${gasUsed}`).to.equal(true);
   });
 });

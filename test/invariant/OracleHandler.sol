@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
 import {ICommittee} from "../../contracts/interfaces/ICommittee.sol";
+import {IForecastRecord} from "../../contracts/interfaces/IForecastRecord.sol";
 import {IRiskOracle} from "../../contracts/interfaces/IRiskOracle.sol";
 import {vm} from "../mocks/Vm.sol";
 import {IMarketsConfigurable} from "./OracleWorld.sol";
@@ -139,6 +140,8 @@ abstract contract OracleHandler is ReferenceTally {
         IRiskOracle.Report memory good = draft.report;
         uint256 stores = _expect(good, false);
         bytes memory data = abi.encodeCall(IRiskOracle.submit, (good));
+        (uint32 committed, ) = IForecastRecord(address(oracle)).forecastsOf(good.round);
+        bool commits = committed == 0 && block.timestamp <= good.observedAt + oracle.roundLength().toSeconds() / 2;
         vm.record();
         bool taken = _send(data);
         (, bytes32[] memory writes) = vm.accesses(address(oracle));
@@ -148,7 +151,7 @@ abstract contract OracleHandler is ReferenceTally {
             return;
         }
         if (stores == 0) ++broken[3];
-        if (writes.length != stores) ++broken[8];
+        if (writes.length != stores + (commits ? 1 : 0)) ++broken[8];
         _expect(good, true);
         _sent[accepted++ % REMEMBERED] = data;
         _checkBounds(good);

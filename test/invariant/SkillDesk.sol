@@ -30,7 +30,8 @@ abstract contract SkillDesk is WeightReference {
         );
 
         (bool done, ) = address(ledger).call(data);
-        if (done != (block.timestamp <= its.observedAt + ROUND / 2 && _sameSeats(its))) ++broken[LOSSES];
+        bool isInTime = block.timestamp >= its.observedAt && block.timestamp <= its.observedAt + ROUND / 2;
+        if (done != (isInTime && _sameSeats(its))) ++broken[LOSSES];
         if (done) _noteCommitted(its);
     }
 

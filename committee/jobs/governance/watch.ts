@@ -263,9 +263,9 @@ export class GovernorWatch {
     const isUntold = this.#isUntold(proposal);
     const before = isUntold ? undefined : this.#told.all.get(key);
     const awaitsFinal = this.#deps.events.findDelay !== undefined;
-    // An alert that the webhook has dropped is repeated by the first review. It stays untold until a final one.
+    // An alert that the webhook has dropped stays untold until a final review repeats it, even if a provisional one has.
     const isEarly = awaitsFinal && vote.isProvisional === true;
-    const beginsAnew = isUntold && !this.#repeatedEarly.has(key);
+    const beginsAnew = isUntold && !(isEarly && this.#repeatedEarly.has(key));
     const early = beginsAnew ? undefined : this.#toldEarly.all.get(key);
 
     // A log that does not finish its search by itself may never give a final review.
@@ -278,6 +278,7 @@ export class GovernorWatch {
     noteChange(this.#told, key, before, found.told);
     noteChange(this.#toldEarly, key, early, found.early);
     if (isUntold && isEarly) this.#repeatedEarly.add(key);
-    else if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), false]]));
+    // The outbox clears this mark with every alert.
+    if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), isEarly]]));
   }
 }

@@ -1,6 +1,7 @@
 // Turns the events of one block into liquidations, early repayments and write-offs, each at that block's prices.
 import { id as hashOfText } from "ethers";
 import { pastBlock } from "../../chain/rounds.ts";
+import { isPause } from "../../chain/rpc.ts";
 import { deleveragerAbi } from "../../lib/abi.ts";
 import { BreakwaterError } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
@@ -46,7 +47,8 @@ export async function describeLosses(
     read: () => pastBlock(rpc, number, at.signal),
     orUnknown: (reading) =>
       reading.catch((error: unknown) => {
-        if (at.signal.aborted || !(error instanceof BreakwaterError)) throw error;
+        // A rate limit ends the whole reading, which goes on later from this block.
+        if (at.signal.aborted || isPause(error) || !(error instanceof BreakwaterError)) throw error;
 
         lacksState = true;
         return NaN;

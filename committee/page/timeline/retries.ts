@@ -22,8 +22,12 @@ export class Retries {
     const waitS = WAITS_S[failures];
 
     this.#byHash.delete(hash);
-    if (waitS !== undefined && this.#byHash.size < MOST_BLOCKS)
+    if (waitS !== undefined)
       this.#byHash.set(hash, { logs, time, failures: failures + 1, dueAt: now + waitS });
+    if (this.#byHash.size <= MOST_BLOCKS) return;
+
+    const [oldest] = [...this.#byHash].reduce((a, b) => (b[1].time < a[1].time ? b : a));
+    this.#byHash.delete(oldest);
   }
 
   forget(blockHash: string): void {
