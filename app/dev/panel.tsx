@@ -14,11 +14,12 @@ const findShownVote = (): string | undefined => /^#\/vote\/(\w+)/.exec(location.
 
 const PLAY_POLL_MS = 1_000;
 
-function describePlay({ played, hours, failure }: PlayState): string {
+function describePlay({ played, hours, isRunning, failure }: PlayState): string {
   if (failure !== undefined) return `August 2024 has stopped: ${failure}`;
+  if (isRunning) return `August 2024, hour ${played} of ${hours}.`;
 
   return played < hours
-    ? `August 2024, hour ${played} of ${hours}.`
+    ? `August 2024 has stopped after ${played} hours.`
     : "August 2024 is over. Markets shows what was lost, and Record what the nodes had forecast.";
 }
 

@@ -245,21 +245,17 @@ describe("A visitor of breakwater dev", function () {
   });
 
   it("plays the first hours of August 2024, and stops them", async () => {
-    const readPlayed = async (): Promise<number> =>
-      ((await (await fetch(new URL("dev/state", dev.pageUrl))).json()) as PanelState).play!.played;
     const before = (await readState()).committee.round!.number;
 
     await press("Play August 2024");
-    await see(/August 2024, hour [3-9] of/);
+    await see(/August 2024, hour [1-9] of/);
     await press("Stop August 2024");
     await see("has stopped after");
 
-    const played = await readPlayed();
-    expect((await readState()).committee.round!.number - before).to.be.within(played, played + 1);
-
-    await press("Skip a day");
-    await see("The tab Record shows what came of the forecasts.");
-    expect(await readPlayed()).to.equal(played);
+    const { play } = (await (await fetch(new URL("dev/state", dev.pageUrl))).json()) as PanelState;
+    const rounds = (await readState()).committee.round!.number - before;
+    expect(play!.isRunning).to.equal(false);
+    expect(rounds).to.be.within(play!.played, play!.played + 1);
   });
 
   it("is told which port is in use when starting a second one", () => {

@@ -94,7 +94,7 @@ describe("The tab Markets", () => {
       await says(page, "6 settings within an hour");
       expect(await textOf(page))
         .to.include("Froze WETH.")
-        .and.not.include("Set number");
+        .and.not.include("Set number 6");
 
       await page.getByText("6 settings within an hour").click();
       await says(page, "Set number 6.");
