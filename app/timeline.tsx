@@ -86,7 +86,7 @@ function Entries({
             <Setup
               key={group[0].id}
               entries={group}
-              isCut={hasOlder && group[0].time - (state?.entries.at(-1)?.time ?? 0) < GROUP_S}
+              isCut={hasOlder && group[0].time - (state.entries.at(-1)?.time ?? 0) < GROUP_S}
               chainId={chainId}
             />
           ),

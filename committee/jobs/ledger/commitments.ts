@@ -134,6 +134,8 @@ interface Committed {
   readonly scores: Hex;
 }
 
+type ShadowObservation = Parameters<ReturnType<typeof shadowAbi.at>["account"]>[0];
+
 /** Counts every member's forecasts of models in shadow, so that none can leave out its bad ones. */
 export async function planShadowCalls({ kept, windows }: RoundWindows, look: Look): Promise<KeepingCall[]> {
   const { deps, state, head, at } = look;
@@ -151,12 +153,13 @@ export async function planShadowCalls({ kept, windows }: RoundWindows, look: Loo
   const logs = await readAllLogs(deps.rpc, query, kept.blockNumber, last.number, deps.signal);
 
   const calls = logs.flatMap((log) => {
-    const [, observation, r, vs] = shadowAbi.decodeEventLog("ShadowCommitted", log.data, log.topics);
+    const event = shadowAbi.decodeEventLog("ShadowCommitted", log.data, log.topics);
+    const [, observation, r, vs] = event as unknown as [bigint, ShadowObservation, Hex, Hex];
 
     return counted.map(({ index }): KeepingCall => ({
       job: "shadow",
       target: shadow,
-      data: shadowAbi.encodeFunctionData("account", [observation, index, r, vs]) as Hex,
+      data: shadowAbi.at(shadow).account(observation, index, r, vs).data,
       gas: SHADOW_ACCOUNT_GAS,
       about: { round: kept.round.toString(), index },
     }));
