@@ -19,7 +19,7 @@ function describePlay({ played, hours, isRunning, failure }: PlayState): string 
   if (isRunning) return `August 2024, hour ${played} of ${hours}.`;
 
   return played < hours
-    ? `August 2024 has stopped after ${played} hours.`
+    ? `August 2024 has stopped after ${played} ${played === 1 ? "hour" : "hours"}.`
     : "August 2024 is over. Markets shows what was lost, and Record what the nodes had forecast.";
 }
 
@@ -48,7 +48,7 @@ function usePanel() {
 
     setNews(describePlay(play));
     announceBlock(0);
-  }, [play?.played]);
+  }, [play?.played, play?.isRunning]);
 
   const act = async (action: PanelAction): Promise<void> => {
     setBusy(true);

@@ -54,6 +54,8 @@ export function findLosses(pool: PoolView, moment: Moment): Finding[] {
   const gaps: Finding[] = [];
   if (totals?.writtenOffUsd === null || isPartial)
     gaps.push(["unknown", "Some written-off debt could not be valued."]);
+  if ((pool.losses?.uncheckedOfDay ?? 0) > 0)
+    gaps.push(["unknown", "This node could not check every event of the last day for a write-off."]);
   if (pool.awaitsLosses) gaps.push(["unknown", "This node has not read the last day's write-offs yet."]);
 
   return [

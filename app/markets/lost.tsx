@@ -1,6 +1,6 @@
 import type { LossSum, PoolLosses } from "../../committee/page/timeline/types.ts";
 import { Fold, Table } from "../chart.tsx";
-import { compact, moment, percent, span, usd, withNames } from "../format.ts";
+import { compact, count, moment, percent, span, usd, withNames } from "../format.ts";
 import type { PoolView } from "./pools.ts";
 
 /** Whether there is anything to show above what is at stake. */
@@ -24,6 +24,7 @@ const formatCost = (sum: LossSum): string =>
 /** What the pool has written off, and what liquidations and early repayments have cost its borrowers. */
 export function Lost({ pool: { losses, overview }, now }: { readonly pool: PoolView; readonly now: number }) {
   const unpaidUsd = overview?.totals.last?.writtenOffUsd;
+  const unchecked = losses?.unchecked ?? 0;
 
   return (
     <section class="panel lost">
@@ -32,6 +33,9 @@ export function Lost({ pool: { losses, overview }, now }: { readonly pool: PoolV
         <p class="doubt">This node has not read the pool's liquidations and write-offs.</p>
       ) : (
         <Sums {...losses} />
+      )}
+      {unchecked > 0 && (
+        <p class="doubt">{count(unchecked, "event")} could not be checked for a write-off.</p>
       )}
       {unpaidUsd !== undefined && unpaidUsd !== 0 && (
         <p>
@@ -44,9 +48,10 @@ export function Lost({ pool: { losses, overview }, now }: { readonly pool: PoolV
 }
 
 function Sums(losses: PoolLosses) {
-  const { hours, writeOffs } = losses;
+  const { hours, writeOffs, unchecked = 0 } = losses;
   const unit = withNames(losses.unit ?? "USD", {});
-  if (hours.length + writeOffs.count === 0) return <p>Nothing was liquidated or written off.</p>;
+  if (hours.length + writeOffs.count === 0)
+    return <p>Nothing was liquidated{unchecked === 0 && " or written off"}.</p>;
 
   return (
     <Table

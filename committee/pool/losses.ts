@@ -17,7 +17,8 @@ export interface Amount {
 }
 
 export interface Loss {
-  readonly kind: "liquidation" | "write-off";
+  /** `unchecked` is an event that is usually harmless, where it cannot be read whether it was a write-off. */
+  readonly kind: "liquidation" | "write-off" | "unchecked";
   /** One of those that were given. */
   readonly event: LossEvent;
   /** What was repaid, or written off. */

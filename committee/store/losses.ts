@@ -12,7 +12,12 @@ export const LOSSES_SCHEMA = [
   "CREATE INDEX IF NOT EXISTS timeline_losses_blocks ON timeline_losses (block)",
 ];
 
-export type LossKind = "liquidation" | "repayment" | "write-off";
+/** `unchecked` marks an event that is usually harmless, and of which the node could not read whether it was a write-off. */
+export type LossKind = "liquidation" | "repayment" | "write-off" | "unchecked";
+
+export interface UnvaluedBlock extends Pick<StoredLoss, "block" | "time"> {
+  readonly mayBeWriteOff: boolean;
+}
 
 /** One liquidation, early repayment or write-off. */
 export interface StoredLoss {
@@ -73,6 +78,18 @@ export class LossTable {
 
   removeBlocks(first: number, last: number): void {
     this.#query("DELETE FROM timeline_losses WHERE block BETWEEN ? AND ?", first, last);
+  }
+
+  /** The blocks in which a loss lacks its amount: those that may have a write-off first, and then the newest. */
+  listUnvalued(from: number, limit: number): UnvaluedBlock[] {
+    const sql = `SELECT block, time, max(kind IN ('write-off', 'unchecked')) AS grave FROM timeline_losses
+      WHERE hour > ?1 - ${HOUR_S} AND amount IS NULL GROUP BY block ORDER BY grave DESC, block DESC LIMIT ?2`;
+
+    return this.#query(sql, from, limit).map(({ block, time, grave }) => ({
+      block: Number(block),
+      time: Number(time),
+      mayBeWriteOff: Number(grave) === 1,
+    }));
   }
 
   /** The newest hours first, each with the id, block and time of its newest loss. */

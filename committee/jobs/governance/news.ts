@@ -252,7 +252,11 @@ function shorten(text: string, longest: number): string {
 }
 
 /** The verdict comes first and the proposer's words come last, because a chat's preview shows only the beginning. */
-export function describe(vote: Review, [lead = "", ...changes]: readonly string[], worst: RiskClass): string {
+export function describe(
+  vote: Review & { readonly isClassKept?: boolean },
+  [lead = "", ...changes]: readonly string[],
+  worst: RiskClass,
+): string {
   const { does, why, names, conditions, warnings = [], unchecked = [], title } = vote;
   const withNames = (text: string): string =>
     withRiskNames(text, conditions).replaceAll(
@@ -262,7 +266,8 @@ export function describe(vote: Review, [lead = "", ...changes]: readonly string[
   const listItem = (text: string): string => `- ${shorten(sentence(withNames(text)), LONGEST_EFFECT)}`;
 
   const fixed = findClass(vote);
-  const verdict = fixed === vote.review.class ? verdictOf(vote) : `${fixed}, by the committee's score.`;
+  const byRules = vote.isClassKept ? `${fixed}, as an earlier alert has called it.` : verdictOf(vote);
+  const verdict = fixed === vote.review.class ? byRules : `${fixed}, by the committee's score.`;
 
   return trueOf([
     `${printable(lead)} ${verdict}`,

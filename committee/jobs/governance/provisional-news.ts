@@ -12,15 +12,21 @@ export interface Tellings {
 }
 
 /**
- * A provisional review only bridges the time until a proposal's first final one, and changes nothing that the final ones owe.
- * The first final review corrects the class that they have named, or goes on from them.
+ * Only a proposal's class depends on the DAO's past, so a provisional review tells all else at once. It names a class of its
+ * own only until the first final review, which corrects that class or goes on from it.
  */
 export function findNewsOfSearch(
   vote: Review,
   { told, early }: Tellings,
   block: Block,
 ): Tellings & { readonly news: News | null } {
-  if (vote.isProvisional === true && told !== undefined) return { news: null, told, early };
+  if (vote.isProvisional === true && told !== undefined) {
+    const kept = { ...vote, review: { ...vote.review, class: told.class }, isClassKept: true };
+    const found = findNews(kept, told, block);
+
+    // What no alert has said stays news for a final review, which may find a worse class.
+    return { news: found.news, told: found.news === null ? told : found.told, early };
+  }
 
   const sinceEarly = findNews(vote, early, block);
   if (vote.isProvisional === true)

@@ -265,7 +265,7 @@ export class GovernorWatch {
     const awaitsFinal = this.#deps.events.findDelay !== undefined;
     // An alert that the webhook has dropped stays untold until a final review repeats it, even if a provisional one has.
     const isEarly = awaitsFinal && vote.isProvisional === true;
-    const beginsAnew = isUntold && !(isEarly && this.#repeatedEarly.has(key));
+    const beginsAnew = isUntold && !this.#repeatedEarly.has(key);
     const early = beginsAnew ? undefined : this.#toldEarly.all.get(key);
 
     // A log that does not finish its search by itself may never give a final review.
@@ -273,11 +273,14 @@ export class GovernorWatch {
       ? findNewsOfSearch(vote, { told: before, early }, block)
       : { ...findNews(vote, before, block), early };
 
+    const news = found.news ?? (isUntold && !isEarly ? findNews(vote, undefined, block).news : null);
+
     // The alert is stored first: a crash between these lines repeats it, and does not lose it.
-    if (found.news !== null) this.#deps.tell(found.news, vote);
+    if (news !== null) this.#deps.tell(news, vote);
     noteChange(this.#told, key, before, found.told);
     noteChange(this.#toldEarly, key, early, found.early);
     if (isUntold && isEarly) this.#repeatedEarly.add(key);
+    else this.#repeatedEarly.delete(key);
     // The outbox clears this mark with every alert.
     if (isUntold) this.#untold?.put(new Map([[keyOfProposal(proposal.id), isEarly]]));
   }

@@ -1,6 +1,6 @@
 import type { Block } from "../../chain/chain-reader.ts";
 import { LogCursor } from "../../chain/log-cursor.ts";
-import { isRefused, readStretches, readStretchesBack } from "../../chain/logs.ts";
+import { isRefused, readAllLogs, readStretches, readStretchesBack } from "../../chain/logs.ts";
 import type { RawLog } from "../../chain/logs.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import type { Rpc } from "../../chain/rpc.ts";
@@ -19,6 +19,7 @@ import { describeTransaction } from "./transaction.ts";
 
 const YEAR_S = 365 * 86_400;
 const MOST_RECENT_BLOCKS = 256;
+const MOST_RETRIED_BLOCKS = 200;
 /** No endpoint forgets the events of fewer blocks. */
 const LEAST_KEPT_BLOCKS = 5_000n;
 
@@ -142,25 +143,27 @@ export class History {
 
   async #retryLosses(now: number, deps: HistoryDeps): Promise<void> {
     const sources = this.#progress?.sources ?? {};
+    const unvalued = this.#tables.losses.listUnvalued(now - LOSS_SECONDS, MOST_RETRIED_BLOCKS);
 
-    for (const { logs, time } of this.#retries.listDue(now)) {
-      const [{ blockHash, blockNumber }] = logs as [ChainLog];
+    for (const due of this.#retries.listDue(unvalued, now)) {
+      const { block, time } = due;
       await deps.pause();
+      this.#retries.noteTry(due, now);
 
+      const number = BigInt(block);
+      const logs = (await readAllLogs(deps.rpc, toQuery(sources), number, number, deps.signal).catch(
+        (error: unknown) => {
+          if (isRefused(error)) return [];
+          throw error;
+        },
+      )) as readonly ChainLog[];
       const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
       const { losses, lacksState } = await describeLosses(logs, events, sources, deps.getDraftDeps());
-      if (lacksState) {
-        this.#retries.noteFailure(logs, time, now);
-        continue;
-      }
+      if (logs[0] === undefined || lacksState) continue;
 
-      const isCanonical = (await deps.rpc.block(BigInt(blockNumber), deps.signal))?.hash === blockHash;
-      this.#retries.forget(blockHash);
-      this.#recent.delete(`${blockHash} ${logs.length}`);
-      if (!isCanonical) continue;
-
+      this.#recent.delete(`${logs[0].blockHash} ${logs.length}`);
       this.#tables.transact(() => {
-        this.#tables.losses.removeBlocks(Number(blockNumber), Number(blockNumber));
+        this.#tables.losses.removeBlocks(block, block);
         this.#tables.losses.add(losses.map((loss) => ({ ...loss, time })));
       });
     }
@@ -255,15 +258,11 @@ export class History {
     await deps.pause();
     const draftDeps = deps.getDraftDeps();
     const events = logs.flatMap((log) => decodeEvent(log, sources) ?? []);
-    const { losses = [], lacksState = false } = withLosses
-      ? await describeLosses(logs, events, sources, draftDeps)
-      : {};
+    const { losses = [] } = withLosses ? await describeLosses(logs, events, sources, draftDeps) : {};
     // Morpho's events are of all its markets.
-    if (events.length + losses.length === 0 && !lacksState) return NOTHING;
+    if (events.length + losses.length === 0) return NOTHING;
 
     const time = Number(blockTimestamp) || (await readTime(BigInt(blockNumber), deps));
-    if (lacksState) this.#retries.noteFailure(logs, time, Number(draftDeps.head.timestamp));
-
     const transactions = [...Map.groupBy(events, ({ log }) => log.transactionHash).values()];
     const rows = (
       await Promise.all(transactions.map((own) => describeTransaction(own, time, draftDeps)))

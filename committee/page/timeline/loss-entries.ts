@@ -32,10 +32,10 @@ function describeHour({ kind, count, unvalued, amount, cost, unit }: LossHour): 
 
 /** One entry for each hour's liquidations, and one for its write-offs. Early repayments have entries of their own. */
 export function listLossEntries(table: LossTable, filter: TimelineFilter, limit: number): TimelineEntry[] {
-  // An hour has three kinds for each pool.
-  const hours = table.listHours(filter, 3 * limit).filter(({ kind }) => kind !== "repayment");
+  // An hour has four kinds for each pool.
+  return table.listHours(filter, 4 * limit).flatMap((hour) => {
+    if (hour.kind === "repayment" || hour.kind === "unchecked") return [];
 
-  return hours.map((hour) => {
     const { id, time, block, count, unvalued, unit } = hour;
     const { txHash = null, amount = null } = table.findLargest(hour, filter.asset) ?? {};
     const reasons = [
@@ -75,9 +75,10 @@ export function summarizeLosses(
 ): Omit<PoolLosses, "hasWholeDay"> {
   const since = Math.max(completeSince, now - LOSS_SECONDS);
   const hours = table.listHours({ pool, from: since }, Number.MAX_SAFE_INTEGER);
+  const ofDay = hours.filter(({ time }) => time > now - DAY_S);
   const byHour = [
     ...Map.groupBy(
-      hours.filter(({ kind }) => kind !== "write-off"),
+      hours.filter(({ kind }) => kind === "liquidation" || kind === "repayment"),
       ({ hour }) => hour,
     ),
   ];
@@ -89,10 +90,9 @@ export function summarizeLosses(
     liquidations: sum(hours, "liquidation"),
     repayments: sum(hours, "repayment"),
     writeOffs: sum(hours, "write-off"),
-    writeOffsOfDay: sum(
-      hours.filter(({ time }) => time > now - DAY_S),
-      "write-off",
-    ),
+    writeOffsOfDay: sum(ofDay, "write-off"),
+    unchecked: sum(hours, "unchecked").count,
+    uncheckedOfDay: sum(ofDay, "unchecked").count,
     hours: byHour.slice(0, MOST_HOURS).map(([time, own]) => ({
       time,
       liquidations: sum(own, "liquidation"),

@@ -1,40 +1,26 @@
 // A block's state may be forgotten for good, or out of reach for a moment, and an endpoint's answer does not tell which.
-import type { ChainLog } from "./events.ts";
+import type { UnvaluedBlock } from "../../store/losses.ts";
 
 /** The waits before the next tries, in seconds of the chain. */
 const WAITS_S = [60, 600, 6_000];
-const MOST_BLOCKS = 1_000;
+const DAY_S = 86_400;
 
-interface Retry {
-  readonly logs: readonly ChainLog[];
-  readonly time: number;
-  readonly failures: number;
-  readonly dueAt: number;
-}
-
-/** The blocks whose losses could not be valued, and are tried again. */
+/** When the blocks whose losses lack an amount are read again: at once after a start, and then ever more seldom. */
 export class Retries {
-  readonly #byHash = new Map<string, Retry>();
+  #byBlock = new Map<number, { readonly tries: number; readonly dueAt: number }>();
 
-  noteFailure(logs: readonly ChainLog[], time: number, now: number): void {
-    const hash = logs[0]?.blockHash ?? "";
-    const failures = this.#byHash.get(hash)?.failures ?? 0;
-    const waitS = WAITS_S[failures];
+  listDue(blocks: readonly UnvaluedBlock[], now: number): UnvaluedBlock[] {
+    const open = new Set(blocks.map(({ block }) => block));
+    this.#byBlock = new Map([...this.#byBlock].filter(([block]) => open.has(block)));
 
-    this.#byHash.delete(hash);
-    if (waitS !== undefined)
-      this.#byHash.set(hash, { logs, time, failures: failures + 1, dueAt: now + waitS });
-    if (this.#byHash.size <= MOST_BLOCKS) return;
-
-    const [oldest] = [...this.#byHash].reduce((a, b) => (b[1].time < a[1].time ? b : a));
-    this.#byHash.delete(oldest);
+    return blocks.filter(({ block }) => (this.#byBlock.get(block)?.dueAt ?? 0) <= now);
   }
 
-  forget(blockHash: string): void {
-    this.#byHash.delete(blockHash);
-  }
+  /** Liquidations are many, so only what may be a write-off is tried every day. */
+  noteTry({ block, mayBeWriteOff }: UnvaluedBlock, now: number): void {
+    const tries = this.#byBlock.get(block)?.tries ?? 0;
+    const waitS = WAITS_S[tries] ?? (mayBeWriteOff ? DAY_S : Infinity);
 
-  listDue(now: number): Retry[] {
-    return [...this.#byHash.values()].filter(({ dueAt }) => dueAt <= now);
+    this.#byBlock.set(block, { tries: tries + 1, dueAt: now + waitS });
   }
 }

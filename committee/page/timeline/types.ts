@@ -26,6 +26,9 @@ export interface PoolLosses {
   readonly repayments: LossSum;
   readonly writeOffs: LossSum;
   readonly writeOffsOfDay: LossSum;
+  /** So many events, such as a vault's removal of a market, may have been write-offs: their blocks could not be read. */
+  readonly unchecked?: number;
+  readonly uncheckedOfDay?: number;
   /** The newest 24 hours that have any, the newest first. */
   readonly hours: readonly (Pick<PoolLosses, "liquidations" | "repayments"> & { readonly time: number })[];
 }

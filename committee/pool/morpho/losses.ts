@@ -65,9 +65,10 @@ export const morphoLosses: Losses = {
       if (event === undefined) return liquidations;
 
       const tokens = await block.orUnknown(readLost(block));
-      if (tokens === 0 || (Number.isNaN(tokens) && !provesLoss(event))) return liquidations;
+      if (tokens === 0) return liquidations;
 
-      return [...liquidations, { kind: "write-off", event, debt: { asset: token, tokens }, taken: [] }];
+      const kind = Number.isNaN(tokens) && !provesLoss(event) ? "unchecked" : "write-off";
+      return [...liquidations, { kind, event, debt: { asset: token, tokens }, taken: [] }];
     }
 
     const emitters = [morpho, vault, ...routes.map(({ lender }) => lender.address)];

@@ -79,7 +79,10 @@ describe("Alerts from any order of provisional and final reviews", () => {
         if (isFirst && last != null) expect(last.class, nameOrder(reviews)).to.equal(vote.review.class);
         if (isFirst && vote.state === "executed" && alerts.slice(0, place).some((one) => one?.isUrgent))
           expect(last?.event, nameOrder(reviews)).to.equal("proposal.ended");
-        if (owed.news !== null) expect(last?.class, nameOrder(reviews)).to.equal(owed.news.class);
+        // An end is told once, under the class that was known then.
+        const hasToldEnd = !isFirst && alerts[place] === null && last?.event === "proposal.ended";
+        if (owed.news !== null && !hasToldEnd)
+          expect(last?.class, nameOrder(reviews)).to.equal(owed.news.class);
         if (owed.news?.event === "proposal.ended") expect(last?.event).to.equal("proposal.ended");
       }
     }
@@ -93,6 +96,24 @@ describe("Alerts from any order of provisional and final reviews", () => {
         said.filter((one, place) => one === said[place - 1]),
         nameOrder(reviews),
       ).to.deep.equal([]);
+    }
+  });
+
+  it("tell at once that a risky proposal is queued or has ended, under the class that the whole past gave it", () => {
+    for (const guessed of CLASSES) {
+      const later = ["queued", "executed"].map((state) => aReview(guessed, true, state));
+      const alerts = listAlerts([
+        aReview("Elevated", false),
+        ...later,
+        aReview("Elevated", false, "executed"),
+      ]);
+
+      expect(alerts.slice(1).map(summarize)).to.deep.equal([
+        "proposal.executable Elevated",
+        "proposal.ended Elevated",
+        null,
+      ]);
+      expect(alerts[1]!.text).to.contain("Elevated, as an earlier alert has called it.");
     }
   });
 

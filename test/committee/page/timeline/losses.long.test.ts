@@ -65,14 +65,22 @@ describe("The timeline's write-offs", function () {
     ["aave", DEFICIT],
     ["metaMorpho", "the market's forced removal"],
   ] as const)
-    it(`of ${name} get their amount once the endpoint gives old state again`, async () => {
+    it(`of ${name} get their amount once the endpoint gives old state again, also after a restart`, async () => {
       const { connection, pools, lose, failOldCalls } = await aBadLoan(name);
       const { uncovered, settled = uncovered } = await lose(way);
       let error: Error | undefined = PRUNED;
 
-      const timeline = await aTimelineReader(connection, { pools }, { rpc: failOldCalls(() => error) });
+      await connection.networkHelpers.mine(300);
+      const node = { store: openSqliteStore(":memory:"), rpc: failOldCalls(() => error) };
+
+      let timeline = await aTimelineReader(connection, { pools }, node);
       const readSum = async () => (await timeline.read()).losses![0]!.writeOffs;
-      expect(await readSum()).to.include({ amount: 0, unvalued: name === "aave" ? 1 : 0 });
+      const { writeOffs, uncheckedOfDay } = (await timeline.read()).losses![0]!;
+      expect([writeOffs.amount, writeOffs.unvalued + uncheckedOfDay!]).to.deep.equal([0, 1]);
+
+      await timeline.close();
+      timeline = await aTimelineReader(connection, { pools }, node);
+      expect((await readSum()).amount).to.equal(0);
 
       error = undefined;
       await connection.networkHelpers.mine(100, { interval: 12 });
@@ -80,6 +88,7 @@ describe("The timeline's write-offs", function () {
 
       const { count, amount } = await readSum();
       expect([count, Math.round(amount / 10)]).to.deep.equal([1, Math.round(settled! / 10)]);
+      expect((await timeline.read()).losses![0]!.unchecked).to.equal(0);
       await timeline.close();
     });
 
