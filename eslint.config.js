@@ -81,7 +81,7 @@ export default tseslint.config(
       "committee/lib/{abi-decoder,calls}.ts",
       "scripts/deploy/engine/plan.ts",
       "scripts/local-chain/exchange.ts",
-      "scripts/proposals/draft-call.ts",
+      "committee/drafts/file/draft-call.ts",
       "scripts/demo/**",
     ],
     rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING, BRANCH_ON_PROTOCOL] },

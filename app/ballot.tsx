@@ -1,10 +1,9 @@
 import { useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
-import { Fold } from "./chart.tsx";
-import { isAddress, votes } from "./format.ts";
+import { votes } from "./format.ts";
 import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
 import type { ActionView, BallotView } from "./vote-view/action.ts";
-import { advance, ballotOf, castVote, delegate, delegationOf, listSides, recordExemption } from "./wallet.ts";
+import { advance, ballotOf, castVote, listSides, recordExemption, takesReasons } from "./wallet.ts";
 import type { Sending, Support, Transaction } from "./wallet.ts";
 
 const CHOICES = [
@@ -12,6 +11,9 @@ const CHOICES = [
   ["against", "Vote against"],
   ["abstain", "Abstain"],
 ] as const satisfies readonly (readonly [Support, string])[];
+
+/** In characters. A node keeps 2,000 bytes of a reason. */
+const LONGEST_REASON = 650;
 
 const listChoices = (vote: VoteState): readonly (typeof CHOICES)[number][] =>
   CHOICES.filter(([support]) => listSides(vote).includes(support));
@@ -40,9 +42,10 @@ export function Ballot(props: ActionProps & BallotView) {
 
 function OpenBallot({ vote, chainId, onDone, status, warning }: ActionProps & BallotView) {
   const { news, isBusy, start } = useSending(chainId, "You can vote.");
+  const [reason, setReason] = useState("");
   const count = (amount: bigint) => `${votes(amount, vote.tally.decimals)} votes`;
   const cast = (support: Support) => async (sending: Sending) => {
-    const counted = await castVote({ ...sending, proposal: vote, support });
+    const counted = await castVote({ ...sending, proposal: vote, support, reason });
     onDone();
     const how = support === "abstain" ? "abstaining" : support;
     return counted === null ? "Your vote is counted." : `Counted: ${count(counted)} ${how}.`;
@@ -50,6 +53,19 @@ function OpenBallot({ vote, chainId, onDone, status, warning }: ActionProps & Ba
   return (
     <section class="panel">
       <h2>Your vote</h2>
+      {takesReasons(vote) && (
+        <label>
+          Your reason, if you like. It is public.
+          <textarea
+            rows={2}
+            maxLength={LONGEST_REASON}
+            value={reason}
+            onInput={(event) => {
+              setReason(event.currentTarget.value);
+            }}
+          />
+        </label>
+      )}
       <div class="cast">
         <Status news={news} otherwise={status} />
         {start === null ? (
@@ -79,15 +95,19 @@ function OpenBallot({ vote, chainId, onDone, status, warning }: ActionProps & Ba
           Reading needs no wallet. To vote, open this page in your wallet's browser or copy the transaction.
         </p>
       )}
-      <BallotToCopy vote={vote} chainId={chainId} />
+      <BallotToCopy vote={vote} chainId={chainId} reason={reason} />
     </section>
   );
 }
 
-function BallotToCopy({ vote, chainId }: Pick<ActionProps, "vote" | "chainId">) {
+function BallotToCopy({
+  vote,
+  chainId,
+  reason,
+}: Pick<ActionProps, "vote" | "chainId"> & { readonly reason: string }) {
   const [support, setSupport] = useState<Support>("against");
   return (
-    <Copy id="transaction" transaction={ballotOf(vote, support)} chainId={chainId}>
+    <Copy id="transaction" transaction={ballotOf(vote, support, reason)} chainId={chainId}>
       <fieldset>
         <legend>Your vote</legend>
         {listChoices(vote).map(([choice, name]) => (
@@ -105,61 +125,6 @@ function BallotToCopy({ vote, chainId }: Pick<ActionProps, "vote" | "chainId">) 
         ))}
       </fieldset>
     </Copy>
-  );
-}
-
-/** Tokens give no votes until their holder has delegated them, if only to the own address. */
-export function Delegation({
-  vote: { token, state },
-  chainId,
-  note,
-}: ActionProps & { readonly note: string }) {
-  const { news, isBusy, start } = useSending(chainId);
-  const [named, setNamed] = useState("");
-  if (token == null) return null;
-  const isFit = named === "" || isAddress(named);
-  const give = async (sending: Sending) =>
-    `Your votes are delegated to ${await delegate(token, named || null, sending)}.`;
-  return (
-    <Fold title="Delegate your votes">
-      {() => (
-        <section>
-          <p>
-            Tokens count only once they are delegated, to yourself or to somebody else. They stay yours.{" "}
-            {note}
-          </p>
-          <div class="field">
-            <label>
-              Delegate's address{start !== null && " (empty: yourself)"}
-              <input
-                value={named}
-                spellcheck={false}
-                onInput={(event) => {
-                  setNamed(event.currentTarget.value.trim());
-                }}
-              />
-            </label>
-            {start !== null && (
-              <button
-                type="button"
-                disabled={isBusy || !isFit}
-                onClick={() => {
-                  start(give);
-                }}
-              >
-                Delegate
-              </button>
-            )}
-          </div>
-          {state !== "active" && state !== "succeeded" && state !== "queued" && <WalletChoice />}
-          <Status
-            news={isFit ? news : null}
-            otherwise={isFit ? "" : "An address is 0x and 40 hexadecimal digits."}
-          />
-          {isAddress(named) && <Copy transaction={delegationOf(token, named)} chainId={chainId} />}
-        </section>
-      )}
-    </Fold>
   );
 }
 

@@ -50,8 +50,9 @@ export const OLD_BLOCK_S = 600;
 /** By how many seconds the node's clock is ahead of this one, by its last answer. */
 let ahead = 0;
 
-export async function ask<T>(path: string, signal: AbortSignal): Promise<T> {
-  const response = await fetch(path, { signal });
+/** @param body makes it a POST */
+export async function ask<T>(path: string, signal: AbortSignal, body?: string): Promise<T> {
+  const response = await fetch(path, { signal, ...(body !== undefined && { method: "POST", body }) });
   const json = (await response.json()) as T & { readonly error?: string };
   if (!response.ok) throw new Error(json.error ?? SILENT);
   const date = Date.parse(response.headers.get("date") ?? "");
@@ -167,12 +168,12 @@ interface RouteReading<Answer> {
   readonly trouble: string | null;
 }
 
-/** The newest answer of a route that only one tab needs. */
-export function useRoute<Answer>(path: string): RouteReading<Answer> {
+/** The newest answer of a route that only one tab needs. A null path asks for nothing. */
+export function useRoute<Answer>(path: string | null): RouteReading<Answer> {
   const [answer, setAnswer] = useState<Answer | null>(null);
   const { trouble, retry } = useReading(POLL_MS, (signal) => async () => {
-    setAnswer(await askSoon<Answer>(path, signal));
-    return true;
+    if (path !== null) setAnswer(await askSoon<Answer>(path, signal));
+    return path !== null;
   });
   useAnnouncedBlock(retry);
 

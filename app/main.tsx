@@ -19,6 +19,12 @@ const PAGES = [
   ["record", "Record"],
 ] as const;
 
+/** They belong to the tab Votes. */
+const MEMBER_PAGES = new Map([
+  ["propose", "New proposal"],
+  ["account", "My votes"],
+]);
+
 const ABOUT =
   "Breakwater warns of risky DAO votes and of loans in danger. Independent nodes score the risk, and contracts act on their scores.";
 const REVIEW =
@@ -71,8 +77,10 @@ function Page(feed: Feed) {
   const about = !hasVotes ? SEATLESS : feed.state?.committee.members === 0 ? REVIEW : ABOUT;
   const pages = listPages(feed);
   const home = isSeatless ? (pages[0]?.[0] ?? "alerts") : "";
-  const shownPage = (page === "vote" && hasVotes) || pages.some(([path]) => path === page) ? page : home;
-  const place = shownPage === "vote" ? "" : shownPage;
+  const memberPage = feed.state?.canPropose === true ? MEMBER_PAGES.get(page) : undefined;
+  const isBelowVotes = (page === "vote" && hasVotes) || memberPage !== undefined;
+  const shownPage = isBelowVotes || pages.some(([path]) => path === page) ? page : home;
+  const place = isBelowVotes ? "" : shownPage;
   // A loan's view tells what concerns the loan itself, so general alerts leave the first screen to it.
   const isLoanFirst = shownPage === "loan" && player === null && feed.state !== null;
   // The verdict of Markets sums up the alerts, whose details follow it.
@@ -80,13 +88,14 @@ function Page(feed: Feed) {
   const alerts = (
     <TripwireAlerts
       tripwires={feed.state?.tripwires}
+      canPropose={feed.state?.canPropose === true}
       isBrief={(place === "" || place === "record") && player === null}
     />
   );
 
   const vote = shownPage === "vote" ? feed.state?.votes.find(({ marketId }) => marketId === id) : undefined;
   const tabName = place === "" && isCrisis ? "Replay" : pages.find(([path]) => path === place)?.[1];
-  useTitle(shownPage === "markets" ? null : vote?.title || (tabName ?? "Votes"));
+  useTitle(shownPage === "markets" ? null : vote?.title || (memberPage ?? tabName ?? "Votes"));
 
   const content = (
     <Content {...feed} page={shownPage} id={shownPage === page ? id : ""} isCrisis={isCrisis} />
@@ -153,6 +162,10 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
   switch (page) {
     case "vote":
       return <OneVote {...shown} id={id} />;
+    case "propose":
+      return <Propose {...shown} id={id} />;
+    case "account":
+      return <MyVotes {...shown} id={id} />;
     case "markets":
       return <Markets {...shown} id={id} />;
     case "loan":
@@ -169,6 +182,8 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
 
 const Markets = loadOnVisit(async () => (await import("./markets/screen.tsx")).Markets);
 const MyLoan = loadOnVisit(async () => (await import("./loan/screen.tsx")).LoanScreen);
+const Propose = loadOnVisit(async () => (await import("./propose/screen.tsx")).ProposeScreen);
+const MyVotes = loadOnVisit(async () => (await import("./account-page.tsx")).AccountPage);
 const TrackRecord = loadOnVisit(async () => (await import("./record.tsx")).TrackRecord);
 
 function Waiting({ trouble, player }: Pick<Feed, "trouble" | "player">) {

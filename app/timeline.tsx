@@ -24,6 +24,8 @@ const AUTHORS: Readonly<Record<TimelineEntry["by"], string>> = {
   admin: "an admin",
   liquidator: "liquidators",
   pool: "the pool",
+  gate: "the incentive gate",
+  rebalancer: "the treasury's rebalancer",
 };
 
 interface Props {

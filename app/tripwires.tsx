@@ -11,8 +11,8 @@ interface Props {
 
 type Named = Pick<AlertState, "name" | "pool">;
 
-function Alert(alert: AlertState) {
-  const { name, rule, sentence, outcome, time, isUnresolved, isFrozen, lift } = alert;
+function Alert({ canPropose, ...alert }: AlertState & { readonly canPropose: boolean }) {
+  const { pool, asset, name, rule, sentence, outcome, time, isUnresolved, isFrozen, lift } = alert;
 
   return (
     <div
@@ -26,6 +26,11 @@ function Alert(alert: AlertState) {
         </strong>{" "}
         {sentence} {outcome} {isUnresolved && "No working source has agreed with the pool's price since."}
       </p>
+      {isFrozen && canPropose && (
+        <a class="button" href={`#/propose/reopen-${pool}-${asset}`}>
+          Propose to reopen
+        </a>
+      )}
       <details>
         <summary>How the DAO lifts a freeze</summary>
         <ol>
@@ -55,10 +60,14 @@ function bannersOf(alerts: readonly AlertState[]): readonly AlertState[] {
   );
 }
 
-const Alerts = ({ alerts, assets }: Pick<TripwiresState, "alerts" | "assets">) => (
+const Alerts = ({
+  alerts,
+  assets,
+  canPropose = false,
+}: Pick<TripwiresState, "alerts" | "assets"> & { readonly canPropose?: boolean }) => (
   <>
     {alerts.map((alert) => (
-      <Alert key={keyOf(alert)} {...alert} name={nameAmong(assets, alert)} />
+      <Alert key={keyOf(alert)} {...alert} name={nameAmong(assets, alert)} canPropose={canPropose} />
     ))}
   </>
 );
@@ -84,7 +93,11 @@ const Outflow = ({ usd: amount, reserves, time, sentence, outcome }: OutflowAler
 );
 
 /** On every page. Above votes they take one line, so that the first screen stays with the decision. */
-export function TripwireAlerts({ tripwires, isBrief }: Props & { readonly isBrief: boolean }) {
+export function TripwireAlerts({
+  tripwires,
+  isBrief,
+  canPropose,
+}: Props & Readonly<Record<"isBrief" | "canPropose", boolean>>) {
   const alerts = bannersOf(tripwires?.alerts ?? []);
   const outflows = listOutflows(tripwires);
   if (tripwires === undefined || alerts.length + outflows.length === 0) return null;
@@ -95,7 +108,7 @@ export function TripwireAlerts({ tripwires, isBrief }: Props & { readonly isBrie
   ];
   const banners = (
     <>
-      <Alerts alerts={alerts} assets={tripwires.assets} />
+      <Alerts alerts={alerts} assets={tripwires.assets} canPropose={canPropose} />
       {outflows.map((outflow) => (
         <Outflow key={outflow.sentence} {...outflow} />
       ))}

@@ -1,13 +1,18 @@
 import type { ComponentChildren } from "preact";
+import type { VoteRecord } from "../committee/page/propose/types.ts";
 import type { CallState, VoteState } from "../committee/page/types.ts";
-import { Action, Ballot, Delegation } from "./ballot.tsx";
+import { Action, Ballot } from "./ballot.tsx";
+import { Fold } from "./chart.tsx";
 import { Check } from "./check.tsx";
 import { Badge, Notices, Quorum } from "./decision.tsx";
-import { isOutdated } from "./feeds.ts";
+import { Delegation } from "./delegation.tsx";
+import { isOutdated, useRoute } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
 import { utc } from "./format.ts";
 import { useOwnVote } from "./own-vote.ts";
-import { Timeline, Voters } from "./vote-history.tsx";
+import { ProposerText } from "./proposer-text.tsx";
+import { WalletChoice } from "./sending.tsx";
+import { Reasons, Timeline, Voters } from "./vote-history.tsx";
 import { FoldedTerms } from "./terms.tsx";
 import { findScales } from "./vote-view/bars.ts";
 import { describeVote } from "./vote-view/describe.ts";
@@ -38,7 +43,12 @@ function Proposal({ vote, ...shown }: Shown & { readonly vote: VoteState }) {
   const chainId = player === null ? state.chainId : null;
   const own = useOwnVote(vote, vote.state === "pending" ? null : chainId);
   const ending = player?.run.result.proposals?.find(({ gated }) => gated.proposalId === vote.id);
+  const hasRecord = chainId !== null && state.canPropose === true;
+  const { answer: record, trouble } = useRoute<VoteRecord>(
+    hasRecord ? `/api/vote-record?governor=${vote.governor}&id=${vote.id}` : null,
+  );
   const view = describeVote(vote, {
+    stages: record?.stages,
     now,
     scales: findScales(state.votes),
     chainId,
@@ -69,9 +79,12 @@ function Proposal({ vote, ...shown }: Shown & { readonly vote: VoteState }) {
         <div>
           {view.ballot !== null && <Ballot {...acting} {...view.ballot} />}
           {view.action !== null && <Action {...acting} {...view.action} />}
-          {view.timeline.length > 0 && <Timeline steps={view.timeline} />}
+          {view.timeline.length > 0 && <Timeline steps={view.timeline} chainId={state.chainId} />}
           {view.voters !== null && <Voters {...view.voters} />}
-          {view.delegation !== null && <Delegation {...acting} note={view.delegation} />}
+          {hasRecord && vote.state !== "pending" && (
+            <Reasons vote={vote} record={record} hasFailed={trouble !== null} />
+          )}
+          {view.delegation !== null && <FoldedDelegation {...acting} note={view.delegation} />}
           {view.ending.length > 0 && <Folded title="How it ended">{drawLines(view.ending)}</Folded>}
         </div>
         <div>
@@ -97,21 +110,10 @@ function Proposal({ vote, ...shown }: Shown & { readonly vote: VoteState }) {
           </Findings>
           <section class="panel">
             <h2>All calls</h2>
-            <ol class="calls">{view.calls.map(drawCall)}</ol>
+            <Calls calls={view.calls} />
           </section>
-          {view.addresses.length > 0 && (
-            <Folded title="Who is who">
-              {view.addresses.map(([name, address]) => (
-                <p key={address}>
-                  {name}
-                  <code>{address}</code>
-                </p>
-              ))}
-            </Folded>
-          )}
-          <Folded title="The whole text">
-            <p class="text">{vote.text}</p>
-          </Folded>
+          <WhoIsWho addresses={view.addresses} />
+          <ProposerText text={vote.text} />
           <FoldedTerms of={[...view.effects, ...view.conditions, ...view.findings.reasons]} />
           <p class="small soft">As of {utc(state.block.time)}.</p>
         </div>
@@ -120,11 +122,29 @@ function Proposal({ vote, ...shown }: Shown & { readonly vote: VoteState }) {
   );
 }
 
+interface DelegationProps {
+  readonly vote: VoteState;
+  readonly chainId: number;
+  readonly note: string;
+}
+
+/** The ballot and the actions have their own choice of wallet. */
+const FoldedDelegation = ({ vote: { token, state }, chainId, note }: DelegationProps) =>
+  token == null ? null : (
+    <Fold title="Delegate your votes">
+      {() => (
+        <Delegation token={token} chainId={chainId} note={note}>
+          {!["active", "succeeded", "queued"].includes(state) && <WalletChoice />}
+        </Delegation>
+      )}
+    </Fold>
+  );
+
 interface Parent {
   readonly children: ComponentChildren;
 }
 
-const Folded = ({ title, children }: Parent & { readonly title: string }) => (
+export const Folded = ({ title, children }: Parent & { readonly title: string }) => (
   <details class="panel">
     <summary>
       <h2>{title}</h2>
@@ -133,7 +153,7 @@ const Folded = ({ title, children }: Parent & { readonly title: string }) => (
   </details>
 );
 
-const drawLines = (lines: readonly string[]) => lines.map((line, i) => <p key={i}>{line}</p>);
+export const drawLines = (lines: readonly string[]) => lines.map((line, i) => <p key={i}>{line}</p>);
 
 /** The first few lines, and the others on demand. */
 const Lines = ({ of, shown }: { readonly of: readonly string[]; readonly shown: number }) => (
@@ -169,6 +189,20 @@ const Findings = ({ reasons, score, children }: FindingsView & Parent) => (
     {children}
   </section>
 );
+
+export const WhoIsWho = ({ addresses }: Pick<VoteView, "addresses">) =>
+  addresses.length === 0 ? null : (
+    <Folded title="Who is who">
+      {addresses.map(([name, address]) => (
+        <p key={address}>
+          {name}
+          <code>{address}</code>
+        </p>
+      ))}
+    </Folded>
+  );
+
+export const Calls = ({ calls }: Pick<VoteView, "calls">) => <ol class="calls">{calls.map(drawCall)}</ol>;
 
 const drawCall = ({ path, words, problems, target, function: name, data }: CallState) => (
   <li key={path} class={path.includes(".") ? "inner" : ""}>

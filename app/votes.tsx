@@ -44,6 +44,16 @@ export function Votes(shown: Shown) {
         )}
         {missingVotes !== undefined && <p class="doubt">{missingVotes}</p>}
         {open.length > 0 && drawCards(open)}
+        {state.canPropose === true && player === null && (
+          <p class="buttons">
+            <a class="button" href="#/propose">
+              New proposal
+            </a>
+            <a class="button" href="#/account">
+              My votes and delegate
+            </a>
+          </p>
+        )}
       </section>
       {passed.length > 0 && (
         <section>

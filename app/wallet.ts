@@ -16,6 +16,7 @@ export const word = (value: string | bigint | number): string => BigInt(value).t
 /** What is asked of a governor and its token. Functions that take words alone need no library for the ABI. */
 export const SELECTORS = {
   "castVote(uint256,uint8)": "0x56781388",
+  "castVoteWithReason(uint256,uint8,string)": "0x7b3c71d3",
   "proposalSnapshot(uint256)": "0x2d63f693",
   "getVotes(address,uint256)": "0xeb9019d4",
   "getPriorVotes(address,uint256)": "0x782d6fe1",
@@ -26,6 +27,8 @@ export const SELECTORS = {
   "getReceipt(uint256,address)": "0xe23a9a52",
   "delegate(address)": "0x5c19a95c",
   "delegates(address)": "0x587cde1e",
+  "getVotes(address)": "0x9ab24eb0",
+  "getCurrentVotes(address)": "0xb4b5ea57",
 } as const;
 
 type Call = readonly [name: keyof typeof SELECTORS, ...args: readonly (string | bigint | number)[]];
@@ -48,13 +51,24 @@ export interface Transaction {
 export const listSides = ({ ballots }: Proposal): readonly Support[] =>
   Object.keys(ballots ?? SUPPORT) as Support[];
 
+/** Every governor that takes the usual ballot also takes it with a reason. */
+export const takesReasons = (proposal: Proposal): boolean =>
+  ballotOf(proposal, "for").data.startsWith(SELECTORS["castVote(uint256,uint8)"]);
+
+function addReason(ballot: string, reason: string): string {
+  const bytes = Array.from(new TextEncoder().encode(reason), (byte) => byte.toString(16).padStart(2, "0"));
+  const padded = bytes.join("").padEnd(64 * Math.ceil(bytes.length / 32), "0");
+
+  return `${SELECTORS["castVoteWithReason(uint256,uint8,string)"]}${ballot.slice(10)}${word(96)}${word(bytes.length)}${padded}`;
+}
+
 /** The transaction that casts a vote, whoever sends it. A state from an older node has no ballots, and means the usual ones. */
-export function ballotOf({ governor, id, ballots }: Proposal, support: Support): Transaction {
+export function ballotOf({ governor, id, ballots }: Proposal, support: Support, reason = ""): Transaction {
   const data =
     ballots === undefined ? encode(["castVote(uint256,uint8)", id, SUPPORT[support]]) : ballots[support];
   if (data === undefined) throw new BallotError("This governor takes no such vote. Nothing was sent.");
 
-  return { to: governor, value: "0x0", data };
+  return { to: governor, value: "0x0", data: reason.trim() === "" ? data : addReason(data, reason.trim()) };
 }
 
 export const delegationOf = (token: string, delegate: string): Transaction => ({
@@ -70,7 +84,7 @@ export async function read(wallet: Provider, call: Pick<Transaction, "to" | "dat
 }
 
 /** The first word of a contract's answer. */
-async function ask(to: string, wallet: Provider, ...call: Call): Promise<bigint | null> {
+export async function ask(to: string, wallet: Provider, ...call: Call): Promise<bigint | null> {
   const [first] = /^0x[0-9a-f]{64}/i.exec((await read(wallet, { to, data: encode(call) })) ?? "") ?? [];
   return first === undefined ? null : BigInt(first);
 }
@@ -219,18 +233,19 @@ export async function send(
 export interface CastInput extends Sending {
   readonly proposal: Proposal;
   readonly support: Support;
+  readonly reason?: string;
 }
 
 /** From connecting to the count: resolves with the votes that were counted, null where the governor does not tell how many. */
 export async function castVote(input: CastInput): Promise<bigint | null> {
-  const { proposal, support, wallet } = input;
+  const { proposal, support, reason, wallet } = input;
   const from = await connect(input);
   const power = await powerOf(proposal, from, wallet);
   if (power === 0n) throw new BallotError("This account had no votes when the vote began. Nothing was sent.");
   if ((await hasVoted(proposal, from, wallet)) === true)
     throw new BallotError("This account has voted already. Nothing was sent.");
   const isOver = async () => ((await stateOf(proposal, wallet)) ?? "active") !== "active";
-  const end = await send({ from, ...ballotOf(proposal, support) }, input, async () => {
+  const end = await send({ from, ...ballotOf(proposal, support, reason) }, input, async () => {
     const isCounted = await hasVoted(proposal, from, wallet);
     if (isCounted === null) return "unread";
 

@@ -54,6 +54,11 @@ const hooksSchema = z.strictObject({
   steward: address.optional(),
   guardian: address.optional(),
   caps: address.optional(),
+  incentives: listOf(address, "addresses").optional(),
+  treasury: listOf(
+    z.strictObject({ rebalancer: address, edges: listOf(marketId, "ids of edges") }),
+    "rebalancers",
+  ).optional(),
   gas: keyUri.optional(),
   stageMs,
   // A steward of 0.6.0 wants 8.3M gas left before each market. Only Amsterdam's rules take more than 16.7M.

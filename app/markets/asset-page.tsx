@@ -44,6 +44,7 @@ export function AssetPage({
         <Restrictions
           restrictions={pool.restrictions && asset.restrictions}
           chainId={chainId}
+          canPropose={shown.state.canPropose}
           now={moment.now}
         />
       )}

@@ -20,6 +20,7 @@ export interface Pools {
   readonly situation: Situation;
   /** Of the timeline's entries. */
   readonly newestId: string;
+  readonly funds: TimelineState["funds"];
   readonly isLoading: boolean;
 }
 
@@ -32,6 +33,7 @@ function toPools(shown: Shown, sources: Pick<Sources, "dashboard" | "timeline">,
     pools: listPools({ ...sources, markets: state.markets, now }),
     situation: { ...state, now, isOutdated: isOutdated(shown), isRecording: player !== null },
     newestId: sources.timeline?.entries[0]?.id ?? "",
+    funds: sources.timeline?.funds,
     isLoading,
   };
 }

@@ -1,6 +1,7 @@
 import type { Restriction, TimelineEntry } from "../../committee/page/timeline/types.ts";
 import { Fold } from "../chart.tsx";
 import { count, span, utc, withNames } from "../format.ts";
+import { ProposeLink } from "../propose/link.tsx";
 import { TransactionLink } from "../transaction-link.tsx";
 import { isStop } from "./levels.ts";
 
@@ -12,6 +13,7 @@ interface Props {
   readonly lacksSteward?: boolean;
   readonly lastAction?: TimelineEntry | undefined;
   readonly chainId: number;
+  readonly canPropose?: boolean | undefined;
   readonly now: number;
 }
 
@@ -81,7 +83,12 @@ function describeCause({ by, action, reason }: TimelineEntry, latest: TimelineEn
   return `${by === "guardian" ? "At that time: " : ""}${withNames(reason, {})}`;
 }
 
-function Item({ chainId, now, ...restriction }: Restriction & Pick<Props, "chainId" | "now">) {
+function Item({
+  chainId,
+  now,
+  canPropose,
+  ...restriction
+}: Restriction & Pick<Props, "chainId" | "now" | "canPropose">) {
   const { title, cause, latest, ending } = restriction;
 
   return (
@@ -101,6 +108,9 @@ function Item({ chainId, now, ...restriction }: Restriction & Pick<Props, "chain
         {withNames(ending.sentence, {})}{" "}
         {ending.vote && <a href={`#/vote/${ending.vote.marketId}`}>Open that vote</a>}
       </p>
+      {canPropose === true && ending.proposal && (
+        <ProposeLink proposal={ending.proposal}>Propose to reopen</ProposeLink>
+      )}
       <div class="evidence">
         {cause?.txHash != null && <TransactionLink chainId={chainId} txHash={cause.txHash} />}
         {ending.calls.length > 0 && (

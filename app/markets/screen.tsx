@@ -6,6 +6,7 @@ import { Terms } from "../terms.tsx";
 import { Timeline } from "../timeline.tsx";
 import { AssetCard } from "./asset-card.tsx";
 import { AssetPage, PoolScoresPage } from "./asset-page.tsx";
+import { Funds } from "./funds.tsx";
 import { Headline, WithPools, namePool } from "./headline.tsx";
 import type { Pools } from "./headline.tsx";
 import { compareLevels, rateAsset } from "./levels.ts";
@@ -25,7 +26,7 @@ export const Markets = (props: Props) => (
   <WithPools {...props}>{(pools) => <Screen {...props} {...pools} />}</WithPools>
 );
 
-function Screen({ id, pools, situation, newestId, isLoading, ...shown }: Props & Pools) {
+function Screen({ id, pools, situation, newestId, funds, isLoading, ...shown }: Props & Pools) {
   const { state, player } = shown;
 
   const isNamed = (market: MarketState): boolean => encodeURIComponent(market.id) === id;
@@ -56,9 +57,13 @@ function Screen({ id, pools, situation, newestId, isLoading, ...shown }: Props &
             {...one}
             situation={situation}
             chainId={state.chainId}
+            canPropose={state.canPropose}
             isNamed={pools.length > 1}
           />
         ))}
+      {funds !== undefined && (
+        <Funds funds={funds} chainId={state.chainId} canPropose={state.canPropose} now={situation.now} />
+      )}
       <Glossary {...state} />
       {player === null ? (
         <Timeline
@@ -78,10 +83,11 @@ interface PoolProps {
   readonly verdict: Verdict;
   readonly situation: Situation;
   readonly chainId: number;
+  readonly canPropose: boolean | undefined;
   readonly isNamed: boolean;
 }
 
-function Pool({ pool, verdict, situation, chainId, isNamed }: PoolProps) {
+function Pool({ pool, verdict, situation, chainId, canPropose, isNamed }: PoolProps) {
   const { overview } = pool;
   const assets = pool.assets
     .map((asset) => ({ asset, level: rateAsset(pool, asset, situation) }))
@@ -104,6 +110,7 @@ function Pool({ pool, verdict, situation, chainId, isNamed }: PoolProps) {
               markets.every(({ tightensFromBps }) => tightensFromBps === null),
             )}
             chainId={chainId}
+            canPropose={canPropose}
             now={situation.now}
           />
         </div>

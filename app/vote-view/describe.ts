@@ -1,4 +1,5 @@
 import { conditionInWords } from "../../committee/lib/words.ts";
+import type { VoteRecord } from "../../committee/page/propose/types.ts";
 import type { CallState, VoteState } from "../../committee/page/types.ts";
 import { compareWithoutGate, isDraft, tallyInWords } from "../count.ts";
 import type { OwnVote } from "../own-vote.ts";
@@ -32,6 +33,7 @@ export interface VoteContext {
   readonly chainId: number | null;
   /** What the wallet has read of the connected account. */
   readonly own: OwnVote | null;
+  readonly stages?: VoteRecord["stages"] | undefined;
   /** Of a recording that has come to its end. */
   readonly ending?: Ending | undefined;
 }
@@ -99,7 +101,7 @@ export function describeVote(vote: VoteState, context: VoteContext): VoteView {
     conditions: isUnderWay(vote) && !isOutdated ? conditions.map(conditionInWords).map(tell) : [],
     loans: describeLoans(vote),
     findings: describeFindings(vote),
-    timeline: describeTimeline(vote, now),
+    timeline: describeTimeline(vote, now, context.stages),
     voters: describeVoters(vote, own),
     ballot: canAct ? describeBallot(vote, own) : null,
     action: canAct ? describeAction(vote, now, chainId) : null,

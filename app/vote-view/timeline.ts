@@ -1,3 +1,4 @@
+import type { VoteRecord } from "../../committee/page/propose/types.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { isDraft } from "../count.ts";
 import { span, utc } from "../format.ts";
@@ -7,6 +8,7 @@ export interface StepView {
   /** Empty where the time is not known. */
   readonly when: string;
   readonly isDone: boolean;
+  readonly txHash?: string;
 }
 
 /** Where a proposal stands, in a word. */
@@ -25,13 +27,21 @@ export const STAGES: Readonly<Record<VoteState["state"], string>> = {
 const describeTime = (time: number, now: number): string =>
   time > now ? `${utc(time)}, in ${span(time - now)}` : utc(time);
 
+type Stages = VoteRecord["stages"];
+
+const describeDone = (name: string, stage: Stages["proposed"], when = ""): StepView => ({
+  name,
+  isDone: true,
+  ...(stage === undefined ? { when } : { when: utc(stage.time), txHash: stage.txHash }),
+});
+
 /** Empty for a draft. */
-export function describeTimeline(vote: VoteState, now: number): readonly StepView[] {
+export function describeTimeline(vote: VoteState, now: number, stages: Stages = {}): readonly StepView[] {
   const { state, createdAt, opensAt, closesAt } = vote;
   if (isDraft(vote)) return [];
 
   // A proposal can be cancelled at any time, so its vote may never have taken place.
-  const isTold = state !== "canceled" && state !== "unknown";
+  const isTold = (state !== "canceled" || stages.queued !== undefined) && state !== "unknown";
   const hasOpened = isTold && state !== "pending";
   const hasClosed = hasOpened && state !== "active";
   const toStep = (name: string, time: number, isDone: boolean): StepView => ({
@@ -41,7 +51,7 @@ export function describeTimeline(vote: VoteState, now: number): readonly StepVie
   });
 
   return [
-    { name: "Proposed", when: createdAt === undefined ? "" : utc(createdAt), isDone: true },
+    describeDone("Proposed", stages.proposed, createdAt === undefined ? "" : utc(createdAt)),
     toStep(
       hasOpened ? "Voting opened" : isTold ? "Voting opens" : "Planned start of voting",
       opensAt,
@@ -52,14 +62,15 @@ export function describeTimeline(vote: VoteState, now: number): readonly StepVie
       closesAt,
       hasClosed,
     ),
-    describeLastStep(vote, now),
+    ...(stages.queued === undefined ? [] : [describeDone("Queued", stages.queued)]),
+    describeLastStep(vote, now, stages),
   ];
 }
 
-function describeLastStep(vote: VoteState, now: number): StepView {
+function describeLastStep(vote: VoteState, now: number, stages: Stages): StepView {
   const { state, closesAt, executableAt, delaySeconds, risk } = vote;
-  if (["defeated", "canceled", "expired", "executed"].includes(state))
-    return { name: STAGES[state], when: "", isDone: true };
+  if (state === "executed" || state === "canceled") return describeDone(STAGES[state], stages[state]);
+  if (state === "defeated" || state === "expired") return { name: STAGES[state], when: "", isDone: true };
   if (executableAt != null)
     return { name: "Can be executed from", when: describeTime(executableAt, now), isDone: false };
 

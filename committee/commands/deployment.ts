@@ -12,7 +12,9 @@ export const deploymentSchema = z.object({
   feeds: z.record(z.string(), address).optional(),
   /** Records of release 0.7.0 and earlier lack it. */
   historyMarkets: z.array(z.string()).optional(),
-  proposals: z.unknown().optional(),
+  proposals: z.looseObject({}).optional(),
+  incentives: z.array(address).optional(),
+  treasury: z.array(z.unknown()).optional(),
   contracts: z.record(z.string(), z.object({ address })),
   pools: z
     .array(

@@ -107,11 +107,13 @@ export async function configure(input: MemberSetup): Promise<string> {
       shadow: contracts["ShadowLedger"] && { address: contracts["ShadowLedger"].address },
     },
     ...(pools && { pools }),
-    proposals,
+    proposals: proposals && { ...proposals, condition: contracts["ScoreCondition"]?.address },
     hooks: {
       steward: addressOf("CollateralSteward"),
       guardian: addressOf("PauseGuardian"),
       caps: contracts["TrailingCaps"]?.address,
+      incentives: recorded.incentives,
+      treasury: recorded.treasury,
     },
     // No keeper: a node spends money only if its operator names a key for it.
     deleverager: contracts["Deleverager"] && { address: contracts["Deleverager"].address },

@@ -117,6 +117,7 @@ const APP_URL = "the http:// or https:// URL of the web app, without ? and #";
 /** The section `proposals`, but for the oracle to which a member reports. */
 export const proposalKeys = {
   governors: listOf(governorSchema, "governors").min(1, "must name one governor or more"),
+  condition: address.optional(),
   freshBlocks: integer(1, 1_000_000, "blocks").default(7_200),
   sourcify: z.url({ protocol: /^https?$/, error: "must be the URL of a Sourcify server" }).optional(),
   appUrl: text(APP_URL).regex(APP_URL_PATTERN, `must be ${APP_URL}`).optional(),

@@ -155,6 +155,52 @@ export const capsAbi = new Abi([
   "function update(bytes32[] ids)",
 ]);
 
+export const gateAbi = new Abi([
+  "event EmissionResumed(uint64 indexed round, uint16 score, uint256 emission)",
+  "event EmissionSet(uint256 emission)",
+  "event EmissionSuspended(uint64 indexed round, uint16 score, uint256 emission)",
+  "function asset() view returns (address)",
+  "function calmRounds() view returns (uint8)",
+  "function dao() view returns (address)",
+  "function dwell() view returns (uint8)",
+  "function emission() view returns (uint256)",
+  "function emissionManager() view returns (address)",
+  "function follow()",
+  "function marketId() view returns (bytes32)",
+  "function oracle() view returns (address)",
+  "function policy() view returns ((uint16 enter, uint16 exit, uint32 maxScoreAge))",
+  "function reward() view returns (address)",
+  "function setEmission(uint256 newEmission)",
+  "function suspended() view returns (bool)",
+  "function word() view returns (uint8 said)",
+]);
+
+export const gateRoundsAbi = new Abi(["event RoundCounted(uint64 indexed round, uint8 calmRounds)"]);
+
+export const stakingGateAbi = new Abi([
+  "error NoEmission()",
+  "error NotEnoughRewards(uint256 held, uint256 needed)",
+  "error PeriodRunning(uint256 periodFinish)",
+  "function distributor() view returns (address)",
+  "function release() returns (uint256 amount)",
+]);
+
+export const rebalancerAbi = new Abi([
+  "event EdgeHalted(bytes32 indexed edgeId, address indexed by)",
+  "event EdgeSet(bytes32 indexed edgeId, (address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove) edge)",
+  "event Rebalanced(bytes32 indexed edgeId, uint8 indexed direction, uint64 indexed round, uint256 sharesOut, uint256 assets, uint256 sharesIn)",
+  "function asset() view returns (address)",
+  "function edgeOf(bytes32 edgeId) view returns ((address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove))",
+  "function oracle() view returns (address)",
+  "function preview(bytes32 edgeId) view returns (uint8 direction, uint8 reason)",
+  "function rebalance(bytes32[] edgeIds)",
+  "function rebalanceUpTo(bytes32 edgeId, uint256 maxShares)",
+  "function setEdge((address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove) edge) returns (bytes32 edgeId)",
+  "function stateOf(bytes32 edgeId) view returns ((bool enabled, uint64 lastRound, uint8 highRow, uint8 calmRow, uint256 outstanding, uint256 leftToday))",
+  "function totalCap() view returns (uint128 dailyCap, uint256 leftToday)",
+  "function treasury() view returns (address)",
+]);
+
 export const deleveragerAbi = new Abi([
   "event Deleveraged(address indexed borrower, address indexed collateral, address indexed debt, address keeper, uint256 repaid, uint256 taken, uint16 fee, uint256 healthBefore, uint256 healthAfter)",
   "function borrowerCount() view returns (uint256)",
@@ -209,6 +255,7 @@ export const governorAbi = new Abi([
   "function propose(address[] targets, uint256[] values, bytes[] calldatas, string description) returns (uint256)",
   "function queue(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) returns (uint256)",
   "function quorum(uint256 timepoint) view returns (uint256)",
+  "function riskLimits() view returns ((uint16 quorumBps, uint16 quorumShare, uint32 extraDelay))",
   "function riskOracle() view returns (address)",
   "function riskSettings() view returns ((uint16 elevatedFrom, uint16 strictFrom, uint16 elevatedQuorumBps, uint16 strictQuorumBps, uint32 elevatedDelay, uint32 strictDelay, uint32 scoreWindow))",
   "function state(uint256 proposalId) view returns (uint8)",

@@ -21,6 +21,13 @@ type KeepingErrorCode = "NO_ROUND_IN_FORCE" | "REPORT_UNREADABLE" | "DIGESTS_UNK
 /** The ledger cannot be kept for one round; the other rounds, and the node's own, go on. */
 export class KeepingError extends BreakwaterError<KeepingErrorCode> {}
 
+/** A proposal or a draft cannot be reviewed or made. */
+export class ReviewError extends BreakwaterError<"REVIEW_REFUSED"> {
+  constructor(message: string, cause?: unknown) {
+    super("REVIEW_REFUSED", message, {}, cause);
+  }
+}
+
 /** The sentence of anything thrown, for a log line or a person: without the keys of endpoints, whoever wrote it. */
 export function messageOf(error: unknown): string {
   return redact(error instanceof Error ? error.message : String(error));

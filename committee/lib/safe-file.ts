@@ -23,7 +23,7 @@ interface Batch {
 
 /** Calls as the file that Safe's Transaction Builder imports. */
 export const forSafe = (
-  steps: readonly { readonly to: string; readonly data: string }[],
+  steps: readonly { readonly to: string; readonly data: string; readonly value?: string }[],
   { name, description, safe, chainId, now }: Batch,
 ): object => {
   const meta = {
@@ -32,9 +32,9 @@ export const forSafe = (
     createdFromSafeAddress: safe,
     createdFromOwnerAddress: "",
   };
-  const transactions = steps.map(({ to, data }) => ({
+  const transactions = steps.map(({ to, data, value = "0" }) => ({
     to,
-    value: "0",
+    value: String(BigInt(value)),
     data,
     contractMethod: null,
     contractInputsValues: null,

@@ -8,6 +8,16 @@ export const tokenAbi = new Abi([
   "function decimals() view returns (uint256)",
   "function symbol() view returns (string)",
   "function totalSupply() view returns (uint256)",
+  "function transfer(address to, uint256 amount)",
+]);
+
+/** What ERC-4626 adds. */
+export const tokenVaultAbi = new Abi([
+  "function asset() view returns (address)",
+  "function balanceOf(address owner) view returns (uint256)",
+  "function convertToAssets(uint256 shares) view returns (uint256)",
+  "function deposit(uint256 assets, address receiver)",
+  "function withdraw(uint256 assets, address receiver, address owner)",
 ]);
 
 /** The address that stands for a chain's own currency (ERC-7528). */

@@ -32,6 +32,7 @@ const GATE_JOBS = {
         ...openVisitorAccess(deps, node),
         checks: () => listPublicChecks(node),
         watched: () => node.running.watch?.watched,
+        findDao: (governor) => node.running.watch?.findDao(governor),
       }),
     ),
 } satisfies Readonly<Record<string, OpenJob<GateDeps>>>;

@@ -136,15 +136,16 @@ function problemOfScores({ scores, aggregate }: RoundRecord): string | false {
 }
 
 /** Acts that were due, that nobody made, and why: by reason, since one often concerns many markets. */
-function problemOfHooks({ failure, undone }: HooksState): string | false {
+function problemOfHooks({ failure, undone, fundProblems = [] }: HooksState): string | false {
   const reasons = [...Map.groupBy(undone.filter(isFault), ({ refusal }) => refusal)].map(([reason, acts]) => {
     const names = acts.map(({ act, marketId }) => `${act} of ${shortId(marketId)}`);
     return `${names.join(", ")}: ${ended(reason)}`;
   });
   const said = [...trueOf([failure !== null && `The last turn ended early: ${ended(failure)}`]), ...reasons];
-  return (
-    said.length > 0 && `Steward and guardian have not done all that the scores ask for. ${said.join(" ")}`
-  );
+  return joined([
+    said.length > 0 && `Steward and guardian have not done all that the scores ask for. ${said.join(" ")}`,
+    ...fundProblems,
+  ]);
 }
 
 function problemOfProposals({ failure, proposals }: ProposalsState): string | false {

@@ -1,6 +1,8 @@
 import type { Outbox } from "../alerts/outbox.ts";
 import { recordAlerts } from "../page/timeline/alerts.ts";
+import type { Hex } from "../lib/hex.ts";
 import type { WatchedVotes } from "../page/types.ts";
+import type { Dao } from "../proposals/chain/dao.ts";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
 import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
@@ -40,7 +42,11 @@ export interface NodeView {
   readonly running: {
     tripwires?: TripwireKeeper;
     keeper?: ProtectionKeeper;
-    watch?: { readonly watched: WatchedVotes; visit(): WatchedVotes };
+    watch?: {
+      readonly watched: WatchedVotes;
+      visit(): WatchedVotes;
+      findDao(governor: Hex): Dao | undefined;
+    };
     outbox?: Outbox;
   };
   /** Of the public page; null where there is none. */

@@ -61,7 +61,7 @@ export const MEMBER_JOBS = {
   pruning: pruneStore,
   mirrors: compareMirrorHeads,
   alerts: ({ deps }, node) => new CheckAlerts(deps, node),
-  page: ({ deps, rounds }, node) =>
+  page: ({ deps, rounds, proposals }, node) =>
     servePage(() =>
       openPage({
         ...deps,
@@ -71,6 +71,7 @@ export const MEMBER_JOBS = {
         lastRound: () => rounds.last,
         tripwires: () => node.running.tripwires?.state,
         watched: () => node.running.watch?.watched,
+        findDao: (governor) => node.running.watch?.findDao(governor) ?? proposals?.findDao(governor),
       }),
     ),
 } satisfies Readonly<Record<string, OpenJob<Seat>>>;

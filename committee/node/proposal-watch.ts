@@ -82,6 +82,10 @@ export class ProposalWatch implements NodeJob {
     };
   }
 
+  findDao(governor: Hex): Dao | undefined {
+    return this.#watches.flatMap(({ dao }) => dao ?? []).find(({ config }) => config.governor === governor);
+  }
+
   /** A visitor of the web app ends the pause. Until the votes are read again, the app says that they may be out of date. */
   visit(): WatchedVotes {
     this.#deps.pace?.hurry();

@@ -31,6 +31,7 @@ const SEATLESS_JOBS = {
         checks: () => listPublicChecks(node),
         tripwires: () => node.running.tripwires?.state,
         watched: () => node.running.watch?.visit(),
+        findDao: (governor) => node.running.watch?.findDao(governor),
       }),
     ),
 } satisfies Readonly<Record<string, OpenJob<SeatlessDeps>>>;

@@ -3,6 +3,8 @@ import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import type { GateDeps } from "../node/gate-seat.ts";
 import type { MemberContext } from "../node/member-parts.ts";
 import { createCheckReader, createGroundsReader } from "./check.ts";
+import type { ProposingDeps } from "./propose/daos.ts";
+import { addProposing } from "./propose/routes.ts";
 import { createSeatlessStateReader } from "./seatless.ts";
 import { attendanceOf } from "./types.ts";
 import type { CommitteeState, PageState, VoteState, WatchedVotes } from "./types.ts";
@@ -10,7 +12,7 @@ import { UNREAD_VOTES } from "./vote.ts";
 import { createVotesReader, listNews } from "./votes.ts";
 
 /** What the page shows of a member whose committee scores only proposals. */
-interface GatePageDeps extends GateDeps {
+interface GatePageDeps extends GateDeps, Pick<ProposingDeps, "findDao" | "openSlowRpc"> {
   /** As the public may see them. */
   readonly checks: () => readonly HealthCheck[];
   readonly watched: () => WatchedVotes | undefined;
@@ -31,7 +33,7 @@ export async function openGatePage(deps: GatePageDeps): Promise<StatusServer | n
     "/api/grounds": createGroundsReader(deps),
   };
 
-  return startPage({ listen: page.listen, shows: "node", routes });
+  return startPage(addProposing({ listen: page.listen, shows: "node", routes }, deps));
 }
 
 /** Until the DAO has configured the committee, the page is that of a node without a seat. */

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
+import { json } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
@@ -10,7 +11,7 @@ import type { StatusServer } from "../lib/http-server.ts";
 import { redact } from "../lib/secrets.ts";
 import { bundlePage } from "./bundle.ts";
 import type { Shows } from "./bundle.ts";
-import { CsvDownload, QueryError } from "./replies.ts";
+import { BusyError, CsvDownload, QueryError } from "./replies.ts";
 
 /** Answers a path below /api/ with an object for JSON, with a download, or with null while there is nothing to say. */
 export type Route = (query: URLSearchParams) => Promise<object | null>;
@@ -19,6 +20,8 @@ export interface PageInput {
   readonly listen: string;
   readonly shows: Shows;
   readonly routes: Readonly<Record<string, Route>>;
+  /** Routes that take JSON by POST, because it is too long for a URL. They change nothing either. */
+  readonly posts?: Readonly<Record<string, (body: unknown) => Promise<object>>>;
   readonly background?: readonly Background[];
 }
 
@@ -30,6 +33,7 @@ export interface Background {
 }
 
 const KEEP_UP_MS = 30 * 60_000;
+const MOST_BODY_KIB = 64;
 
 /** Nothing from other hosts, no inline code, no frames around it. */
 const policy = (scripts: string): string =>
@@ -67,11 +71,32 @@ const refusal = async (code: number, error: string): Promise<Answer> => [
   await pack(Buffer.from(JSON.stringify({ error })), JSON_TYPE),
 ];
 
-/** Serves the page and its public JSON. It answers anybody, and reads nothing but the path and the query. */
+const findStatus = (error: unknown): number =>
+  error instanceof QueryError ? 400 : error instanceof BusyError ? 429 : 503;
+
+async function answerPost(
+  request: IncomingMessage,
+  route: (body: unknown) => Promise<object>,
+): Promise<Answer> {
+  // Node's parser passes on no more than the length that a request names.
+  if (!(Number(request.headers["content-length"]) <= MOST_BODY_KIB * 1_024))
+    return refusal(
+      413,
+      `This page takes at most ${MOST_BODY_KIB} KB: shorten the draft, or use the command propose.`,
+    );
+
+  const body = await json(request).catch(() => {
+    throw new QueryError("BAD_QUERY", "The request's body must be JSON.");
+  });
+  return [200, await pack(Buffer.from(redact(JSON.stringify(await route(body)))), JSON_TYPE)];
+}
+
+/** Serves the page and its public JSON. It answers anybody, and changes nothing. */
 export async function startPage({
   listen,
   shows,
   routes,
+  posts = {},
   background = [],
 }: PageInput): Promise<StatusServer> {
   const files = await bundlePage(shows);
@@ -83,7 +108,11 @@ export async function startPage({
     packing.catch(() => kept.delete(path));
     return packing;
   };
-  const find = async ({ method, url = "/" }: IncomingMessage): Promise<Answer | CsvDownload> => {
+  const find = async (request: IncomingMessage): Promise<Answer | CsvDownload> => {
+    const { method, url = "/" } = request;
+    const post = method === "POST" && Object.hasOwn(posts, url) ? posts[url] : undefined;
+    if (post !== undefined) return answerPost(request, post);
+
     if (method !== "GET" && method !== "HEAD") return refusal(405, "This page is only read: use GET.");
     const { pathname: path, searchParams } = new URL(url, "http://page");
     const file = files.get(path);
@@ -103,7 +132,7 @@ export async function startPage({
   };
   const server = await openServer(listen, { name: "page", key: "page.listen" }, (request, response) => {
     find(request)
-      .catch((error: unknown) => refusal(error instanceof QueryError ? 400 : 503, messageOf(error)))
+      .catch((error: unknown) => refusal(findStatus(error), messageOf(error)))
       .then(async (found) => {
         if (found instanceof CsvDownload) await sendCsv(request, response, found);
         else send(request, response, found);
@@ -157,6 +186,7 @@ function send(
     "x-content-type-options": "nosniff",
     "referrer-policy": "no-referrer",
     "content-security-policy": policy(url === RUNS_MODELS ? "'self' 'wasm-unsafe-eval'" : "'self'"),
+    ...(code === 413 ? { connection: "close" } : {}),
     ...(code === 405 ? { allow: "GET, HEAD" } : {}),
     ...(type === JSON_TYPE ? { "access-control-allow-origin": "*" } : {}),
     ...(isKnown ? {} : { "content-type": type, "content-length": bytes.length }),

@@ -6,6 +6,8 @@ import { createLoanRoute } from "./borrower/answers.ts";
 import type { LoanRouteDeps } from "./borrower/answers.ts";
 import { UNJUDGED } from "./borrower/loans.ts";
 import type { DashboardDeps } from "./dashboard/routes.ts";
+import type { ProposingDeps } from "./propose/daos.ts";
+import { addProposing } from "./propose/routes.ts";
 import type { TimelineDeps } from "./timeline/routes.ts";
 import type { PageState, WatchedVotes } from "./types.ts";
 
@@ -28,7 +30,8 @@ const HEAD_MS = 2_000;
 export async function openSeatlessPage(
   deps: SeatlessPageDeps &
     Omit<DashboardDeps, "store"> &
-    Pick<TimelineDeps, "config"> & { readonly store?: Store },
+    Pick<TimelineDeps, "config"> &
+    Pick<ProposingDeps, "config" | "findDao"> & { readonly store?: Store },
 ): Promise<StatusServer | null> {
   const { page } = deps.config;
   if (page === undefined) return null;
@@ -53,7 +56,9 @@ export async function openSeatlessPage(
     "/api/loan": createLoanRoute(deps, { read: () => Promise.resolve({}), createJudge: () => UNJUDGED }),
   };
 
-  return startPage({ listen: page.listen, shows: "node", routes, background: [dashboard, timeline] });
+  const input = { listen: page.listen, shows: "node", routes, background: [dashboard, timeline] } as const;
+
+  return startPage(addProposing(input, { ...deps, readBook: dashboard.readBook }));
 }
 
 export function createSeatlessStateReader(deps: SeatlessPageDeps): () => Promise<PageState> {

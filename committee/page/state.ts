@@ -21,6 +21,8 @@ import { createModelLabels } from "./model-labels.ts";
 import { outcomesOf } from "./outcomes.ts";
 import { createHistoryReader, createPastReader } from "./past.ts";
 import type { PastReader } from "./past.ts";
+import { addProposing } from "./propose/routes.ts";
+import type { ProposingDeps } from "./propose/daos.ts";
 import { readShadow } from "./shadow.ts";
 import { createTrialReader } from "./trial.ts";
 import { attendanceOf } from "./types.ts";
@@ -28,7 +30,7 @@ import type { CommitteeState, PageState, WatchedVotes } from "./types.ts";
 import { createVotesReader, listNews } from "./votes.ts";
 
 /** What the page shows of a running node. */
-interface PageDeps extends NodeDeps {
+interface PageDeps extends NodeDeps, Pick<ProposingDeps, "findDao" | "openSlowRpc"> {
   readonly checks: () => readonly HealthCheck[];
   readonly lastRound: () => RoundRecord | null;
   /** The node's own. */
@@ -70,7 +72,10 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
     "/api/loan": createBorrowerReader(deps, readState),
     "/api/grounds": createGroundsReader(deps),
   };
-  return startPage({ listen: page.listen, shows: "node", routes, background: [dashboard, timeline] });
+  const input = { listen: page.listen, shows: "node", routes, background: [dashboard, timeline] } as const;
+  const listMarketIds = () => deps.contexts.current?.roster.markets.map(({ id }) => id) ?? [];
+
+  return startPage(addProposing(input, { ...deps, readBook: dashboard.readBook, listMarketIds }));
 }
 
 const LONGEST_MS = 15_000;

@@ -35,6 +35,8 @@ export interface PageState {
   readonly trial?: TrialState | null;
   /** The model of each seat, by the member's index. */
   readonly seatedModels?: readonly ModelLabel[];
+  /** Set where the node follows a governor, and has the routes of the form for proposals. */
+  readonly canPropose?: true;
   /** Set by a node without a seat, which knows no members or markets. It reads some pool's loans, or some governor's votes. */
   readonly seatless?: {
     readonly hasLoans: boolean;

@@ -2,6 +2,7 @@
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import type { Call } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
+import type { Scope } from "./changes.ts";
 
 /** The gravest first. */
 export const SWITCHES = [
@@ -32,9 +33,18 @@ export type PoolChange = { readonly asset: Hex } &
         readonly thresholdBps?: number;
       }
     /** In whole tokens, of `unit` if that is another asset. Infinity is no cap. */
-    | { readonly setting: "supply cap" | "borrow cap"; readonly tokens: number; readonly unit?: Hex }
+    | {
+        readonly setting: "supply cap" | "borrow cap";
+        readonly tokens: number;
+        readonly unit?: Hex;
+        readonly market?: Hex;
+      }
     /** `terms` may be the steward's work. `words` is followed by the asset's name. */
-    | { readonly setting: "terms" | "other"; readonly words: string }
+    | {
+        readonly setting: "terms" | "other";
+        readonly words: string;
+        readonly eModeLtv?: Readonly<Record<"eMode" | "fromBps" | "toBps", number>>;
+      }
   );
 
 /** Integers are bigints, and addresses are in lower case. */
@@ -54,6 +64,16 @@ export interface SetSwitch {
   /** The calls that end it, in words. Without them, those of `Listings.liftOf`. */
   readonly calls?: readonly string[];
   readonly isEndedBy?: (call: Call) => boolean;
+  /** The same as calls, where they take no former value. */
+  readonly lifts?: readonly Call[];
+  /** Otherwise what a proposal has to set again. `restored` is an LTV that the pool itself has kept. */
+  readonly zeroed?: readonly (Scope & { readonly parameter: "ltv" | "supplyCap" | "restored" })[];
+  /** What its lifting needs besides, and no line of a proposal does. */
+  readonly leftOut?: string;
+  /** Of a freeze: the switches that it stands for, and that outlast its own lifting. */
+  readonly included?: readonly SetSwitch[];
+  /** Set where the freeze of any other asset needs this switch too. */
+  readonly isShared?: true;
 }
 
 export interface Controls {

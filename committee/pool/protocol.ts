@@ -4,6 +4,7 @@ import type { View } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
 import type { Block, PinnedReader } from "../chain/chain-reader.ts";
 import type { Cash } from "./cash.ts";
+import type { Changes } from "./changes.ts";
 import type { Controls } from "./controls.ts";
 import type { Gauge } from "./gauge.ts";
 import type { CallRules } from "./liquidators.ts";
@@ -50,6 +51,8 @@ export interface Protocol {
   readonly readSettledLoss?: ReadSettledLoss;
   /** Without it the timeline lacks what admins change in the pool, and the restrictions are unknown. */
   readonly controls?: Controls;
+  /** Without it `propose` and the web app's form can change none of its terms. */
+  readonly changes?: Changes;
   /** Without it the page says that the pool's liquidations and write-offs are unknown. */
   readonly losses?: Losses;
 }

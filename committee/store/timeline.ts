@@ -174,6 +174,14 @@ export class TimelineTables<Entry extends Indexed> {
     return this.#readEntries(sql, setting)[0];
   }
 
+  /** The value that a setting had before it fell to 0, or has now. */
+  findLastPositive(setting: string): number | undefined {
+    const sql = `SELECT iif(value > 0, value, former) AS positive FROM timeline_values
+      WHERE setting = ? AND (value > 0 OR former > 0) ORDER BY id DESC LIMIT 1`;
+
+    return this.#query(sql, setting)[0]?.["positive"] as number | undefined;
+  }
+
   listSettings(prefix: string): string[] {
     const sql = "SELECT DISTINCT setting FROM timeline_values WHERE setting BETWEEN ? AND ?";
 

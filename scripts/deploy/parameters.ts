@@ -7,6 +7,7 @@ import { FileError, readTextFile } from "../../committee/lib/text-file.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import { whyUnsupported } from "../../committee/scoring/scores/table.ts";
 import { capsProblems, capsSchema } from "./schemas/caps-policy.ts";
+import { incentivesSchema, listFundProblems, treasurySchema } from "./schemas/funds.ts";
 import { ledgerSchema, listLedgerProblems } from "./schemas/ledger.ts";
 import {
   bps,
@@ -82,6 +83,12 @@ export const parametersSchema = z.strictObject({
   lent: z.array(z.string()).min(1).optional(),
   /** Deploys the deleverager. By scored reserve, the scores between which the trigger for taking it rises. */
   deleverager: z.record(z.string(), z.strictObject({ calmBps: bps, alarmBps: bps })).optional(),
+  /** Gates that suspend rewards while a score is high. */
+  incentives: incentivesSchema.optional(),
+  /** By reserve: the vaults between which a score moves the treasury's funds. */
+  treasury: treasurySchema.optional(),
+  /** Also creates a `ScoreFeed` for each score that is not of a collateral's price. */
+  allScoreFeeds: z.boolean().optional(),
   /** The scored reserves whose scores the nodes copy into `ScoreHistory`. */
   history: z.array(z.string()).optional(),
   /** Markets of the kind Peg, by reserve. `feed` prices it in what it is pegged to; default the reserve's own. */
@@ -185,6 +192,7 @@ export function* problemsIn(parameters: MarketParameters): Generator<string> {
       yield `deleverager.${symbol}.calmBps (${calmBps}) is not below alarmBps (${alarmBps}): lower it.`;
   }
   yield* listLedgerProblems(parameters, scoreNames);
+  yield* listFundProblems(parameters, scoreNames);
   for (const symbol of parameters.lent ?? [])
     if (reserves[symbol] === undefined)
       yield `lent names ${symbol}, which is no reserve: add it or remove it.`;

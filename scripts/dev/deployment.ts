@@ -12,6 +12,7 @@ import { openDeployment } from "../deploy/targets/pool/open.ts";
 import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
 import { writeKey } from "../local-chain/members.ts";
 import { FOUNDER, MARKET_MAKER } from "./accounts.ts";
+import type { FundSections } from "./funds.ts";
 import { DevError } from "../local-chain/errors.ts";
 
 // All paths are relative to the run's folder, which is the working directory.
@@ -89,9 +90,10 @@ interface Additions {
   readonly token: string;
   /** By symbol: the feed that the tripwires hold the pool's price against. */
   readonly secondFeeds: Readonly<Record<string, string>>;
+  readonly funds: FundSections;
 }
 
-/** Edits the parameters as a user would, adding a governor, a pool score and second prices, and carries them out with `deploy`. */
+/** Edits the parameters as a user would, adding a governor, a pool score, second prices and the DAO's funds, and carries them out with `deploy`. */
 export async function deploySuite(
   site: Site,
   market: TestMarket,
@@ -109,7 +111,7 @@ export async function deploySuite(
 
 async function editParameters(
   { feeds, parameters }: TestMarket,
-  { token, secondFeeds }: Additions,
+  { token, secondFeeds, funds }: Additions,
 ): Promise<void> {
   const file = JSON.parse(readFileSync(PARAMETERS_FILE, "utf8")) as {
     readonly reserves: Record<string, object>;
@@ -130,6 +132,7 @@ async function editParameters(
   // Only a vote decides: no key may propose to the timelock, or brake.
   const edited = {
     ...file,
+    ...funds,
     governance,
     pool: POOL_SCORE,
     ledger: rateEveryRound(parameters.ledger),

@@ -15,6 +15,7 @@ import { Controls } from "./controls.ts";
 import { VISITOR_VOTES, connectContracts, createVotes, openLoans, openVotes } from "./dao.ts";
 import type { Contracts } from "./dao.ts";
 import { RECORD_FILE, createMarket, deploySuite } from "./deployment.ts";
+import { createFunds, fillTreasury } from "./funds.ts";
 import { memberFileOf, writeKey } from "../local-chain/members.ts";
 import type { Site } from "./deployment.ts";
 import { beginEpoch, shadowCandidates } from "./ledger.ts";
@@ -114,7 +115,9 @@ async function prepareChain(site: Site) {
   const market = await OutsideMarket.open(chain, pool);
 
   print("Deploying Breakwater and its governor.");
-  const deployment = await deploySuite(site, pool, { token, secondFeeds: market.secondFeeds });
+  const funds = await createFunds(chain, pool);
+  const deployment = await deploySuite(site, pool, { token, secondFeeds: market.secondFeeds, funds });
+  await fillTreasury(chain, funds, addressOf(deployment.breakwater.timelock));
   const contracts = await connectContracts(chain, deployment);
 
   print("Opening the loans and two votes, and taking the candidate models into shadow.");
@@ -176,7 +179,7 @@ Funded accounts. Everybody knows their keys, so never use them on another chain.
   ${DEVELOPER.address} is Hardhat's first account, for your own scripts.
     key ${DEVELOPER.privateKey}
 
-To make a proposal, edit ${join(folder, PROPOSAL_FILE)} if you like, and run this in another terminal:
+The web app has a form for proposals. To propose from a terminal instead, edit ${join(folder, PROPOSAL_FILE)} and run:
 
   npx breakwater propose ${join(folder, PROPOSAL_FILE)} --rpc ${httpUrl} --pool ${addressOf(pool)} --governor ${addressOf(governor)} --condition ${addressOf(condition)} --key file://${join(folder, "visitor.key")} --send
 `;

@@ -121,18 +121,24 @@ transactions from Safe, or an export from Tally. With --watch it keeps running, 
 
 export const proposeCommand = defineCommand({
   call: "npx breakwater propose",
-  about: `Turns a short file into a proposal for an Aave v3 market, and reviews it. Each line is one change:
+  about: `Turns a short file into a proposal about a lending pool, rewards or the treasury, and reviews it.
+Each line is one change:
 
   # Raise the LTV of WETH
   WETH's LTV to 81 % if its score is below 30 %
-  USDC's reserve factor to 15 %
+  pay 25,000 USDC to 0x…
 
 A condition blocks the whole proposal, so the command warns if any line reduces risk, such as a lower LTV.
 Nothing is sent without --send. docs/governance.md lists what a line can say.`,
   words: "FILE",
   options: {
     rpc: { value: URL_OF_ENDPOINT, default: "http://127.0.0.1:8545", about: "endpoint of the chain" },
-    pool: { value: ADDRESS, required: true, about: "the Aave v3 pool, or its PoolAddressesProvider" },
+    pool: {
+      value: ADDRESS,
+      about: "the pool, comptroller, market or vault; of Aave also its PoolAddressesProvider",
+    },
+    configurator: { value: ADDRESS, about: "of a Compound v3 market that is not Compound's own" },
+    calls: { value: FILE, about: "adds the calls of this file, in any form that `review` reads" },
     condition: { value: ADDRESS, about: "the ScoreCondition, for a line with `if`" },
     ...reading,
     safe: {

@@ -2,8 +2,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { computeAddress } from "ethers";
 import type { SigningKey } from "ethers";
-import { askAt, recogniseGovernor } from "../../committee/proposals/chain/governors/table.ts";
-import { listObstacles } from "../../committee/proposals/chain/obstacles.ts";
+import { callsFor } from "../../committee/drafts/calls.ts";
+import { assertOutcome, encodeProposal, listCalls } from "../../committee/drafts/draft.ts";
+import type { Transaction } from "../../committee/drafts/draft.ts";
+import { readDraftFile } from "../../committee/drafts/file/draft-file.ts";
+import { readWishes } from "../../committee/drafts/wishes.ts";
+import { addOwnWords } from "../../committee/page/propose/review-draft.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
 import { reasonOf } from "../../committee/proposals/score.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -13,13 +17,10 @@ import { openChain } from "../command-line/chain.ts";
 import { claimFile } from "../command-line/claim.ts";
 import * as sending from "../deploy/engine/chain.ts";
 import { forSafe } from "../../committee/lib/safe-file.ts";
-import { callsFor } from "./calls.ts";
 import type { ProposeOptions } from "./commands.ts";
-import { assertOutcome } from "./reserve.ts";
 import { ReviewError, openReviewer } from "./reviewer.ts";
 import type { Draft, Review } from "./reviewer.ts";
 import { asMarkdown, asText } from "./text.ts";
-import { readWishes } from "./wishes.ts";
 import { keepTalking } from "../command-line/terminal.ts";
 
 /** What marks a file as one that `propose` wrote. */
@@ -30,7 +31,8 @@ export const main = (options: ProposeOptions): Promise<void> => keepTalking(() =
 
 async function proposeFile(options: ProposeOptions): Promise<void> {
   const { file, governor, safe, out, json } = options;
-  const { wishes, description } = readWishes(file);
+  const { wishes, description, ...lines } = readWishes(file, options.calls !== undefined);
+  const calls = options.calls === undefined ? undefined : readDraftFile(options.calls);
   for (const name of out === undefined ? [] : FILES)
     claimFile(join(out ?? "", name), (text) => text.includes(MARK), "name another folder with --out");
   const key =
@@ -41,9 +43,17 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
     const dao = await reviewer.read();
     const { actions, names, expected, warnings } = await callsFor(
       wishes,
-      lowerHex(options.pool),
+      options.pool && lowerHex(options.pool),
       options.condition,
       dao.at,
+      {
+        ...lines,
+        file: calls,
+        executor: dao.timelock ?? dao.config.governor,
+        chainId: chain.chainId,
+        tokens: dao.treasury?.map(({ token, symbol }) => ({ asset: lowerHex(token), name: symbol })) ?? [],
+        configurators: options.configurator === undefined ? [] : [lowerHex(options.configurator)],
+      },
     );
     const draft = { description, actions, warnings };
     const proposer = governor && (safe ?? (key && computeAddress(key)));
@@ -52,14 +62,14 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       dao,
       proposer ? lowerHex(proposer) : undefined,
     );
-    const review = { ...told, names: { ...names, ...told.names } };
+    const review = addOwnWords(told, names);
     if (!json) process.stdout.write(asText(review));
     if (reverts)
       throw new ReviewError(
-        `A call reverts: check the values, and that ${dao.timelock ?? dao.config.governor} is an admin of the pool. Nothing was written or sent.`,
+        `A call reverts: check the values, and that ${dao.timelock ?? dao.config.governor} is an admin of the pool, or holds the funds. Nothing was written or sent.`,
       );
     await assertOutcome(expected, draft, dao, options.accept !== undefined);
-    const propose = governor === undefined ? null : await proposalFor(draft, dao);
+    const propose = governor === undefined ? null : await encodeProposal(draft, dao);
     const files =
       out === undefined ? [] : write(out, { draft, review, propose, dao, chainId: chain.chainId, safe });
     const id =
@@ -76,39 +86,10 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
   }
 }
 
-interface Call {
-  readonly to: Hex;
-  readonly data: Hex;
-}
-
-const callsOf = ({ actions }: Draft): Call[] =>
-  actions.map(({ target, calldata }) => ({ to: target, data: calldata ?? "0x" }));
-
-/** The call that proposes the draft to the governor. */
-async function proposalFor(draft: Draft, { config: { governor }, at }: Dao): Promise<Call> {
-  const kind = await recogniseGovernor(governor, askAt(at));
-  if (kind === null)
-    throw new ReviewError(`Breakwater does not know how ${governor} takes a proposal: check --governor.`);
-
-  const obstacles = await listObstacles(draft.actions, governor, askAt(at));
-  if (obstacles.length > 0)
-    throw new ReviewError(`${obstacles.join(" ")} Split the file. Nothing was written or sent.`);
-
-  const calls = callsOf(draft);
-  const { data } = kind.propose(governor, {
-    targets: calls.map(({ to }) => to),
-    values: calls.map(() => 0n),
-    calldatas: calls.map((call) => call.data),
-    description: draft.description ?? "",
-    type: 0n,
-  });
-  return { to: governor, data };
-}
-
 interface Written {
   readonly draft: Draft;
   readonly review: Review;
-  readonly propose: Call | null;
+  readonly propose: Transaction | null;
   readonly dao: Dao;
   readonly chainId: number;
   readonly safe: Hex | undefined;
@@ -121,12 +102,12 @@ function write(folder: string, { draft, review, propose, dao, chainId, safe }: W
     chainId,
     executor: dao.timelock ?? dao.config.governor,
     description,
-    calls: callsOf(draft).map((call) => ({ ...call, value: "0" })),
+    calls: listCalls(draft),
     ...(propose && { governor: { propose: propose.data } }),
   };
   const batch =
     safe &&
-    forSafe(propose ? [propose] : callsOf(draft), {
+    forSafe(propose ? [propose] : listCalls(draft), {
       name: MARK,
       description,
       safe,
@@ -151,7 +132,7 @@ const ERRORS: Readonly<Record<string, string>> = {
 /** Resolves with the proposal's id. */
 async function send(
   key: SigningKey,
-  call: Call,
+  call: Transaction,
   { review }: Review,
   options: ProposeOptions,
   read: () => Promise<Dao>,

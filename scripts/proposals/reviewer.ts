@@ -3,66 +3,31 @@ import { ZeroHash } from "ethers";
 import type { GovernorConfig } from "../../committee/config.ts";
 import { readDao } from "../../committee/proposals/chain/dao.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
-import { foreseeExecution } from "../../committee/proposals/chain/execution.ts";
 import { historyOf } from "../../committee/proposals/chain/governor-log.ts";
 import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
-import { askAt } from "../../committee/proposals/chain/governors/table.ts";
-import {
-  guessCarriedObstacles,
-  listCarriedObstacles,
-  listObstacles,
-} from "../../committee/proposals/chain/obstacles.ts";
-import { readPayload, withinLimits } from "../../committee/proposals/chain/payload.ts";
+import { guessCarriedObstacles } from "../../committee/proposals/chain/obstacles.ts";
+import { withinLimits } from "../../committee/proposals/chain/payload.ts";
 import { draftSnapshot } from "../../committee/proposals/snapshot.ts";
-import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { createPublished } from "../../committee/proposals/chain/published.ts";
-import { listAppointees, warnOfReplacedTargets } from "../../committee/proposals/chain/replaced.ts";
 import { createSimulator } from "../../committee/proposals/chain/simulate.ts";
-import { titleOf } from "../../committee/proposals/chain/snapshot.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { ReviewError } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { readOptionalView } from "../../committee/chain/views.ts";
-import { examineProposal, judge, notePartialSearch } from "../../committee/page/review.ts";
+import { examineProposal, judge } from "../../committee/page/review.ts";
 import type { Review } from "../../committee/page/review.ts";
-import { readConditions, readGovernor, voteOf } from "../../committee/page/vote.ts";
+import { voteOf } from "../../committee/page/vote.ts";
+import type { Draft } from "../../committee/drafts/draft.ts";
+import { examineDraft, textOf, warningsOf } from "../../committee/page/propose/review-draft.ts";
 import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { openLog } from "./events.ts";
-import { foreseeVote } from "./foresee.ts";
 import { bookReaderOf, cacheIn } from "./sources.ts";
 
-/** A proposal or a draft cannot be reviewed or made. */
-export class ReviewError extends BreakwaterError<"REVIEW_REFUSED"> {
-  constructor(message: string, cause?: unknown) {
-    super("REVIEW_REFUSED", message, {}, cause);
-  }
-}
-
-/** Calls that nobody has proposed yet. */
-export interface Draft {
-  /** Null where the file has no text. */
-  readonly description: string | null;
-  readonly actions: readonly ProposalAction[];
-  /** The chain that the file is for, if it says. */
-  readonly chainId?: number | undefined;
-  /** Who makes the calls, if the file says. */
-  readonly executor?: Hex | undefined;
-  /** Where the tool that sends the file sends something else than the file seems to say. */
-  readonly warnings?: readonly string[];
-}
-
-export type { Review };
-
-const textOf = ({ description }: Draft) => ({
-  description,
-  title: description === null ? "Draft" : titleOf(description),
-});
-
-const warningsOf = ({ warnings = [] }: Draft, obstacles: readonly string[]): Pick<Review, "warnings"> =>
-  warnings.length + obstacles.length > 0 ? { warnings: [...warnings, ...obstacles] } : {};
+export { ReviewError };
+export type { Draft, Review };
 
 /** Without a chain nothing is simulated, and no old value is known. */
 export function reviewCalls(draft: Draft): Review {
@@ -147,58 +112,13 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     return readReview(dao);
   }
 
-  async function reviewDraft(
-    draft: Draft,
-    dao: Dao,
-    proposer?: Hex,
-  ): Promise<Review & { readonly reverts: boolean }> {
-    const { block, at, config } = dao;
-    const place = {
-      id: 0n,
-      proposer: proposer ?? governor,
-      at: { blockNumber: block.number + 1n, index: 0 },
-    };
-    const { known, notKnownYet } = await foreseeVote(place, dao, {
-      isGovernor,
-      hasProposer: proposer !== undefined,
-    });
-    const actions = withinLimits(draft.actions);
-    const payload = await readPayload(actions, place, dao, { simulate, published });
-
-    const hasFailed = simulate.hasFailed({ governor, proposalId: place.id });
-    const isForGovernor = isGovernor && options.executor === undefined;
-    const execution =
-      isForGovernor && actions !== null && !hasFailed
-        ? await foreseeExecution(actions, draft.description ?? "", dao)
-        : null;
-
-    const snapshot = draftSnapshot({
-      dao: config.name,
-      chainId,
-      observedAt: Number(block.timestamp),
-      ...known,
-      treasury: dao.treasury && [...dao.treasury],
-      ...textOf(draft),
-      ...payload,
-      ...(execution && { execution }),
-    });
-    const obstacles = [
-      ...(isForGovernor ? await listObstacles(draft.actions, governor, askAt(at)) : []),
-      ...(await listCarriedObstacles(actions ?? [], askAt(at))),
-      ...(await warnOfReplacedTargets(actions ?? [], at, listAppointees(dao.history.proposals))),
-    ];
-    const vote = {
-      ...voteOf(snapshot, governor, ZeroHash as Hex),
-      ...warningsOf(draft, obstacles),
-      conditions: await readConditions(snapshot, at),
-    };
-    const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
-    return {
-      ...notePartialSearch(judge(vote, snapshot, bands, hasFailed), dao.history),
-      ...(notKnownYet.length > 0 && { notKnownYet }),
-      reverts: snapshot.simulation?.reverts != null,
-    };
-  }
+  const reviewDraft = (draft: Draft, dao: Dao, proposer?: Hex): ReturnType<typeof examineDraft> =>
+    examineDraft(
+      draft,
+      dao,
+      { simulate, published },
+      { proposer, isGovernor, hasOtherExecutor: options.executor !== undefined },
+    );
 
   return { read, reviewProposal, reviewDraft, log, tools: { simulate, published } };
 }

@@ -121,7 +121,7 @@ export const SCOPES: readonly Scope[] = [
     name: "liquidity",
     purpose: "fees, deposits, rewards, a treasury and cover that follow scores",
     contracts: "liquidity/*",
-    deployedBy: "no",
+    deployedBy: "with `incentives` and `treasury`; not the other three",
     tests: [
       "*/{*IncentiveGate,CoverPool,EdgeRows,Premium,ScoreFee.,ScoreFeeHook,ScoreGate,ScoreReader,StakingRewardsGate,Treasury}",
       "integration/{coverFights,gatedVault,treasury}",

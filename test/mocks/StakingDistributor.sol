@@ -11,6 +11,7 @@ contract StakingDistributor is IStakingRewards {
 
     IERC20 public immutable stakingToken;
     address public immutable rewardsToken;
+    address public immutable owner = msg.sender;
     address public rewardsDistribution;
     uint256 public rewardsDuration;
     uint256 public periodFinish;
@@ -23,6 +24,7 @@ contract StakingDistributor is IStakingRewards {
     mapping(address account => uint256) private _perTokenPaid;
     mapping(address account => uint256) private _earned;
 
+    error NotOwner(address caller);
     error NotRewardsDistribution(address caller);
     error RewardTooHigh(uint256 rate, uint256 most);
     error PeriodNotFinished(uint256 periodFinish);
@@ -40,6 +42,7 @@ contract StakingDistributor is IStakingRewards {
     }
 
     function setRewardsDistribution(address newDistribution) external {
+        if (msg.sender != owner) revert NotOwner(msg.sender);
         rewardsDistribution = newDistribution;
     }
 

@@ -1,5 +1,7 @@
 import type { Rpc } from "../../chain/rpc.ts";
 import { actsDue, capActsDue, cappedAssets, isFault } from "../../jobs/hooks/due.ts";
+import { listFundSubjects } from "../../jobs/hooks/funds/call-funds.ts";
+import { FUNDS_BILL } from "../../node/bill/gas.ts";
 import { hookContracts } from "../../jobs/hooks/turns.ts";
 import type { DueAct, HookContracts } from "../../jobs/hooks/due.ts";
 import { pinnedAt } from "../../chain/chain-reader.ts";
@@ -44,6 +46,19 @@ export async function diagnoseHooks(
     return due.length === 0 ? "nothing" : due.map(tell).join(", ");
   };
   await check("hooks due", readDue);
+
+  const subjects = listFundSubjects(hooks, { contracts, rpc, signal });
+  const readFundsDue = async (): Promise<string> => {
+    const due: string[] = [];
+
+    for (const { name, findDue } of subjects) {
+      const { call, problem } = await findDue();
+      if (problem !== undefined) throw new Error(`${name}: ${problem}`);
+      if (call !== undefined) due.push(`${call.name} of ${call.target}`);
+    }
+    return `${due.join(", ") || "nothing"} is due. ${FUNDS_BILL}`;
+  };
+  if (subjects.length > 0) await check("rewards and treasury", readFundsDue);
 }
 
 /** The contracts answer, and follow the scores of the configured oracle. */

@@ -11,7 +11,8 @@ import type { Channels } from "../../consensus/network/channels.ts";
 import type { MemberDeps } from "../../node/member-parts.ts";
 import { createProposalSigner } from "../../consensus/report/signer.ts";
 import { GovernanceError, readDao } from "../../proposals/chain/dao.ts";
-import type { DaoInput } from "../../proposals/chain/dao.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Dao, DaoInput } from "../../proposals/chain/dao.ts";
 import { createProposalExchange } from "./exchange.ts";
 import { NodeLog } from "./node-log.ts";
 import { about, agreeOnProposal, observeProposal } from "./observe.ts";
@@ -43,6 +44,7 @@ export class ProposalKeeper {
   readonly #deps: GovernanceDeps;
   readonly #turns: Turns;
   readonly #searches: AbortController | undefined;
+  readonly #daos = new Map<Hex, Dao>();
   #round = -1n;
   #proposals: readonly ProposalNote[] = [];
 
@@ -65,6 +67,11 @@ export class ProposalKeeper {
       proposals: this.#proposals,
       failure: [...delays, this.#turns.failure ?? []].flat().join(" ") || null,
     };
+  }
+
+  /** As of the newest round. */
+  findDao(governor: Hex): Dao | undefined {
+    return this.#daos.get(governor);
   }
 
   /** A new block: the first one of a round begins its turn, and calls off the one before. Returns at once. */
@@ -127,7 +134,9 @@ export class ProposalKeeper {
     const read = async () => {
       // The DAO's past says which contracts are its own, so a score from a part of it could fix a wrong class for good.
       const history = await (log.readWhole?.(block, signal) ?? log.read(block, signal));
-      return findLive(await readDao({ ...moment, chainId, config, history }), proposals.oracle);
+      const dao = await readDao({ ...moment, chainId, config, history });
+      this.#daos.set(governor, dao);
+      return findLive(dao, proposals.oracle);
     };
     const found = isRegistered ? await persist(read, this.#deps, signal) : [];
     exchange.keepOnly(governor, new Set(found.map(({ marketId }) => marketId)));

@@ -95,6 +95,11 @@ export class GovernorWatch {
     return this.#reviews.all;
   }
 
+  /** As of the last look. */
+  get dao(): Dao | null {
+    return this.#dao;
+  }
+
   findProposal(governor: Hex, id: bigint): CreatedProposal | undefined {
     if (governor !== this.#deps.governor.governor) return undefined;
     return this.#dao?.history.proposals.findLast((proposal) => proposal.id === id);

@@ -16,12 +16,16 @@ import { KeepingError } from "../../lib/errors.ts";
 import type { HookAction } from "./actions.ts";
 import { callHooks } from "./call-hooks.ts";
 import type { SentBatch, UndoneAct } from "./call-hooks.ts";
+import { callFunds } from "./funds/call-funds.ts";
+import type { FundContracts } from "./funds/call-funds.ts";
+import type { FundDeps } from "./funds/due.ts";
 import { isFault } from "./due.ts";
 import type { HookContracts, HookDeps } from "./due.ts";
 
 interface HookTurnsDeps {
   readonly member: number;
-  readonly hooks: Omit<HookDeps, "signal">;
+  readonly hooks: Omit<HookDeps & FundDeps, "signal">;
+  readonly funds?: FundContracts;
   /** Of several that call the hooks, the one of rank k waits k of these. */
   readonly turnStageMs: number;
   readonly log: Logger;
@@ -37,6 +41,8 @@ export interface HooksState {
   readonly done: readonly (HookAction & { readonly round: bigint; readonly txHash: Hex })[];
   /** What was due after that round and nobody did, once everybody had a turn. */
   readonly undone: readonly UndoneAct[];
+  /** The same of the incentive gates and the treasury, a sentence each. Absent where there is nothing. */
+  readonly fundProblems?: readonly string[];
   /** Why the last turn ended early; null when it did not. */
   readonly failure: string | null;
 }
@@ -118,9 +124,20 @@ export class HookTurns extends Turns {
       lastSent = sent;
       return undone;
     };
-    let undone = await callAfter(rank);
-    if (undone.some(isFault)) undone = await callAfter(members + 1 - rank);
-    metrics.set("breakwater_hooks_undone", undone.filter(isFault).length);
+    let undone: readonly UndoneAct[];
+    let areFundsHindered = false;
+    try {
+      undone = await callAfter(rank);
+      if (undone.some(isFault)) undone = await callAfter(members + 1 - rank);
+    } finally {
+      // They come last, so that no vault delays what protects the pool.
+      if (!signal.aborted) areFundsHindered = await this.#callFunds(round, signal);
+    }
+
+    metrics.set(
+      "breakwater_hooks_undone",
+      undone.filter(isFault).length + (this.#state.fundProblems?.length ?? 0),
+    );
     for (const { act, marketId, refusal: reason } of undone) {
       const fields = { event: "hooks.undone", round: round.toString(), act, marketId, reason };
       log.warn(fields, "What the score asks for is not done, by anybody.");
@@ -128,9 +145,34 @@ export class HookTurns extends Turns {
     this.#state = { ...this.#state, undone, round };
     log.info({ event: "hooks.finished", round: round.toString() }, "Steward and guardian seen to.");
     return (
-      undone.some(isFault) &&
-      lastSent.some(({ outcome, txHash }) => outcome === "stopped" || txHash === undefined)
+      areFundsHindered ||
+      (undone.some(isFault) &&
+        lastSent.some(({ outcome, txHash }) => outcome === "stopped" || txHash === undefined))
     );
+  }
+
+  /** Resolves with whether another try may do more. */
+  async #callFunds(round: bigint, signal: AbortSignal): Promise<boolean> {
+    const { hooks, funds = {}, log, metrics } = this.#deps;
+    const { sent, problems, isHindered } = await callFunds(funds, round, { ...hooks, signal });
+
+    for (const call of sent) {
+      metrics.count("breakwater_hook_calls_total", { act: call.act, outcome: call.outcome });
+      log.info(
+        { event: "funds.called", round: round.toString(), ...call },
+        "A gate or the treasury was called.",
+      );
+    }
+    for (const problem of problems) log.warn({ event: "funds.undone", round: round.toString() }, problem);
+
+    const { done, undone } = this.#state;
+    this.#state = {
+      round: this.#state.round,
+      done,
+      undone,
+      ...(problems.length > 0 && { fundProblems: problems }),
+    };
+    return isHindered;
   }
 
   #noteSent(round: bigint, sent: readonly SentBatch[]): void {
@@ -155,7 +197,9 @@ export function hookContracts({ hooks, chain }: Config): HookContracts {
   const { oracle, multicall } = chain;
   const [steward, guardian] = [hooks?.steward ?? null, hooks?.guardian ?? chain.guardian ?? null];
   const caps = hooks?.caps ?? null;
-  if ((steward ?? guardian ?? caps) !== null) return { steward, guardian, caps, oracle, multicall };
+  const hasFunds = (hooks?.incentives?.length ?? 0) + (hooks?.treasury?.length ?? 0) > 0;
+  if ((steward ?? guardian ?? caps) !== null || hasFunds)
+    return { steward, guardian, caps, oracle, multicall };
   throw new KeepingError(
     "NO_HOOKS",
     'The section "hooks" names no contract to call: add "hooks.steward", "hooks.guardian" or "hooks.caps", or take the section out.',
@@ -187,6 +231,7 @@ export function assembleHooks(deps: NodeDeps): HookTurns | null {
     ...deps,
     member,
     turnStageMs: hooks.stageMs,
+    funds: hooks,
     roster: () => contexts.current?.roster,
     hooks: { ...deps, contracts, address: wallet.address, send, subjectOf, maxGas: BigInt(hooks.maxGas) },
   });

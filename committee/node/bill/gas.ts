@@ -165,3 +165,11 @@ export function describeMonthlyGas(jobs: GasByJob, roundLength: number, priceWei
 
 export const NOT_ESTIMATED =
   "A crisis, trailing caps, proposals, mirrors and a rollup's fee for data come on top";
+
+/** Of one call. What a move costs beyond this depends on the vaults. */
+export const FUND_GAS = { gate: 150_000, countedRound: 170_000, move: 450_000 };
+
+export const FUNDS_BILL =
+  "Incentive gates and the treasury cost nothing in a calm month, but for one call in each period of a staking contract. " +
+  `In a crisis and until calm is back, a gate takes up to ${toTwoDigits(FUND_GAS.gate)} gas a round, and an edge ${toTwoDigits(FUND_GAS.countedRound)}. ` +
+  `A move between plain vaults takes ${toTwoDigits(FUND_GAS.move)}, and one between lending vaults can take millions.`;

@@ -7,11 +7,13 @@ import { messageOf } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
+import type { AaveBook } from "../../pool/aave/accounts.ts";
 import { usdOf } from "../../pool/dollar.ts";
 import { openPoolReading } from "../../pool/pools.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { listDisputed } from "../../pool/reader.ts";
 import type { BorrowerStore, Priced } from "../../pool/reader.ts";
+import type { BookReader } from "../../proposals/simulation/loans.ts";
 import type { VisitorAccess } from "../access.ts";
 import type { Background, Route } from "../listener.ts";
 import type { Past } from "../outcomes.ts";
@@ -43,12 +45,15 @@ export interface Dashboard extends Background {
     readonly "/api/dashboard": () => Promise<DashboardState>;
     readonly "/api/prices": Route;
   };
+  /** The loans as the page has read them last. */
+  readonly readBook: BookReader;
 }
 
 const USUAL_FEEDS: FeedSettings = { staleAfterSeconds: 7_200, staleAfterSecondsOf: {} };
 const HEAD_MS = 15_000;
 const TREND_HOURS = 72;
 const HOUR_S = 3_600;
+const OLDEST_BOOK_S = 600;
 
 /** The figures of the tab Markets. Loans are read only while somebody asks. */
 export function openDashboard(deps: DashboardDeps, scores?: Scores): Dashboard {
@@ -75,6 +80,8 @@ export function openDashboard(deps: DashboardDeps, scores?: Scores): Dashboard {
 
   return {
     routes: { "/api/dashboard": readDashboard, "/api/prices": readPrices },
+    readBook: async (pool, head) =>
+      (await pools.find((one) => one.pool === pool)?.readAaveBook(head)) ?? null,
     keepUp: () =>
       Promise.all(
         pools.map(async ({ totals }) => totals.ask(await deps.rpc.head(AbortSignal.timeout(HEAD_MS)))),
@@ -108,6 +115,7 @@ function followPool(
   const samples = new PriceSamples(deps.store, pool);
   const readBook = openPoolReading(config, { ...deps, rpc: readers.loans, store: separateStore(deps.store) });
   let priced: readonly Priced[] = [];
+  let aaveBook: AaveBook | undefined;
 
   const warn = (error: unknown): void => {
     deps.log.warn(
@@ -140,6 +148,7 @@ function followPool(
       });
 
     priced = book.assets;
+    if (PROTOCOLS[protocol].hasAaveBook) aaveBook = book.sources.get(pool) as AaveBook | undefined;
 
     // A node without a seat loads the simulation only if somebody opens Markets.
     const { summarizeLoans } = await import("./loans.ts");
@@ -150,6 +159,10 @@ function followPool(
     pool,
     totals,
     findPrices: (asset: Hex) => prices.find(asset) ?? samples.list(asset),
+    readAaveBook: async (head: Block): Promise<AaveBook | undefined> => {
+      const { last, hasFailed } = await loans.ask(head);
+      return hasFailed || Number(head.timestamp) - (last?.time ?? 0) > OLDEST_BOOK_S ? undefined : aaveBook;
+    },
     read: async (head: Block): Promise<PoolOverview> => ({
       pool,
       title: PROTOCOLS[protocol].words.title,

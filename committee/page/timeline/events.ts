@@ -6,9 +6,11 @@ import {
   capsPolicyAbi,
   deleveragerAbi,
   deleveragerPolicyAbi,
+  gateAbi,
   governorAbi,
   guardianAbi,
   guardianPolicyAbi,
+  rebalancerAbi,
   stewardAbi,
   stewardPolicyAbi,
 } from "../../lib/abi.ts";
@@ -62,6 +64,8 @@ const EVENTS: Readonly<Record<string, readonly KnownEvent[]>> = {
   caps: listEvents(capsAbi, capsPolicyAbi),
   deleverager: listEvents(deleveragerAbi, deleveragerPolicyAbi),
   canceller: listEvents(cancellationAbi),
+  gate: listEvents(gateAbi),
+  rebalancer: listEvents(rebalancerAbi),
   governor: listEvents(governorAbi).filter(({ fragment }) => fragment.name === "ProposalExecuted"),
   ...Object.fromEntries(
     PROTOCOL_NAMES.map((protocol) => [

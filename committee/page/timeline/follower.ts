@@ -6,6 +6,8 @@ import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Logger } from "../../lib/logger.ts";
 import type { DraftDeps, KnownVote } from "./draft.ts";
+import { addCauses, readFunds } from "./funds.ts";
+import type { FundReading } from "./funds.ts";
 import { History } from "./history.ts";
 import type { HistoryDeps } from "./history.ts";
 import { readLimits } from "./limits.ts";
@@ -57,6 +59,7 @@ export class TimelineFollower {
   readonly #newest: SharedReading<Block>;
   readonly #past: SharedReading<unknown>;
   readonly #limits: SharedReading<{ readonly block: Block; readonly all: readonly NamedLimit[] }>;
+  readonly #funds: SharedReading<{ readonly block: Block; readonly all: readonly FundReading[] }>;
   #markets: readonly ScoredMarket[] = [];
   #votes: readonly KnownVote[] = [];
   #head: Block | null = null;
@@ -75,11 +78,12 @@ export class TimelineFollower {
     this.#newest = new SharedReading(deps.clock, this.#warn);
     this.#past = new SharedReading(deps.clock, this.#warn, PAST_RETRY_MS);
     this.#limits = new SharedReading(deps.clock, this.#warn);
+    this.#funds = new SharedReading(deps.clock, this.#warn);
   }
 
   async visit(
     markets: readonly ScoredMarket[],
-  ): Promise<Pick<TimelineState, "completeSince" | "restrictions" | "losses">> {
+  ): Promise<Pick<TimelineState, "completeSince" | "restrictions" | "losses" | "funds">> {
     this.#visitedAt = this.#deps.clock.now();
     this.#markets = markets;
 
@@ -94,19 +98,22 @@ export class TimelineFollower {
     const limits = this.#limits.value;
     const isCurrent = this.#isRecent(this.#newest.value);
     const completeSince = isCurrent ? this.#history.since : null;
+    const unbrokenFrom = isCurrent ? this.#history.unbrokenFrom : Infinity;
+    const funds = this.#funds.value;
 
     return {
       completeSince,
       ...(completeSince !== null && { losses: this.#summarizeLosses(completeSince) }),
       restrictions:
         limits !== null && this.#isRecent(limits.block)
-          ? listRestrictions(
-              limits.all,
-              this.#tables,
-              this.#votes,
-              isCurrent ? this.#history.unbrokenFrom : Infinity,
-            )
+          ? listRestrictions(limits.all, this.#tables, this.#votes, unbrokenFrom)
           : null,
+      ...(this.#hasFunds && {
+        funds:
+          funds !== null && this.#isRecent(funds.block)
+            ? addCauses(funds.all, this.#tables, unbrokenFrom)
+            : null,
+      }),
     };
   }
 
@@ -115,7 +122,8 @@ export class TimelineFollower {
     this.#stop.abort();
 
     await this.#updating;
-    for (const reading of [this.#sources, this.#newest, this.#past, this.#limits]) await reading.running;
+    for (const reading of [this.#sources, this.#newest, this.#past, this.#limits, this.#funds])
+      await reading.running;
   }
 
   /** Visitors share the sums until the timeline has moved at one of its ends. */
@@ -184,7 +192,17 @@ export class TimelineFollower {
         block: head,
         all: await readLimits(config, sources, this.#tables, this.#pin(rpc, head)),
       })),
+      this.#funds.update(news, async () => ({
+        block: head,
+        all: await readFunds(config, this.#tables, this.#pin(rpc, head)),
+      })),
     ]);
+  }
+
+  get #hasFunds(): boolean {
+    const { incentives = [], treasury = [] } = this.#deps.config.hooks ?? {};
+
+    return incentives.length + treasury.length > 0;
   }
 
   /** Only the visit that starts it waits a moment. */

@@ -19,6 +19,8 @@ interface LoweredParameter extends Omit<SetSwitch, "setting"> {
   readonly setting: (typeof PARAMETERS)[number];
   readonly now: number;
   readonly calm: number;
+  /** Set where the steward will not raise it again. */
+  readonly isLeftToDao?: boolean;
 }
 
 /** `ending` is set where the steward has a say in it. */
@@ -158,7 +160,9 @@ async function readStewardLimits(
     if (anchor === 0n || now === 0n || now !== seen || now >= calm) return [];
 
     const ending = describeEnding(bands.find(({ targets }) => (targets[place] ?? 0n) < anchor)?.exit);
-    return [{ pool, asset, setting, now: Number(now), calm: Number(calm), ending }];
+    return [
+      { pool, asset, setting, now: Number(now), calm: Number(calm), ending, isLeftToDao: !state.enabled },
+    ];
   });
   if (state.closedEModes === 0n || reported.held) return lowered;
 

@@ -85,12 +85,28 @@ export function listValues(change: LoggedChange, wasOff: boolean): SettingValue[
   if ("toBps" in change) {
     return [
       { setting: name("ltv"), to: change.toBps },
+      { setting: name("ltv in e-mode 0"), from: change.fromBps, to: change.toBps },
       { setting: name("ltv-zero"), from: change.fromBps ? 0 : undefined, to: Number(change.toBps === 0) },
     ];
   }
 
   // A vault freezes with a cap of 0, and Compound v2 by stopping the supply.
-  if ("unit" in change) return [{ setting: name("frozen"), to: Number(change.tokens === 0) }];
+  if ("unit" in change)
+    return [
+      { setting: name("frozen"), to: Number(change.tokens === 0) },
+      { setting: name("cap in tokens"), to: change.tokens },
+      ...(change.market === undefined
+        ? []
+        : [{ setting: name(`cap in market ${change.market}`), to: change.tokens }]),
+    ];
+  if ("eModeLtv" in change) {
+    const { eMode, fromBps, toBps } = change.eModeLtv;
+
+    return [
+      { setting: name(`ltv in e-mode ${eMode}`), from: fromBps, to: toBps },
+      { setting: name("emode-off"), from: fromBps ? 0 : undefined, to: Number(toBps === 0) },
+    ];
+  }
   if (!("isSet" in change)) return [];
 
   const settings = change.setting === "supply-off" ? [change.setting, "frozen"] : [change.setting];

@@ -3,6 +3,7 @@ import { percent } from "../../lib/words.ts";
 import { SWITCHES } from "../../pool/controls.ts";
 import type { KnownVote } from "./draft.ts";
 import type { NamedLimit } from "./limits.ts";
+import { suggestEnding } from "./reopening.ts";
 import { nameSetting } from "./rows.ts";
 import type { Tables } from "./rows.ts";
 import type { Restriction } from "./types.ts";
@@ -55,6 +56,8 @@ export function listRestrictions(
     const latest = "calm" in limit ? tables.findLatestChange(setting) : undefined;
     const hasLatest = latest !== undefined && latest.id !== entry?.id && latest.block >= unbrokenFrom;
 
+    const proposal = suggestEnding(limit, limits, tables);
+
     return {
       pool,
       asset,
@@ -63,7 +66,7 @@ export function listRestrictions(
       title: describeLimit(limit),
       cause: entry !== undefined && entry.block >= unbrokenFrom ? entry : null,
       ...(hasLatest && { latest }),
-      ending: describeEnding(limit, votes),
+      ending: { ...describeEnding(limit, votes), ...(proposal && { proposal }) },
     };
   });
 }

@@ -4,6 +4,7 @@ import { MARKET_KIND } from "../../chain/roster.ts";
 import type { Market } from "../../chain/roster.ts";
 import { readOptionalView, readView } from "../../chain/views.ts";
 import type { GovernorConfig, PoolConfig } from "../../config.ts";
+import type { FundContracts } from "../../jobs/hooks/funds/call-funds.ts";
 import { deleveragerAbi, successorAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { RISK_NAMES } from "../../lib/words.ts";
@@ -13,7 +14,7 @@ import type { ProtocolName } from "../../pool/protocols.ts";
 export interface TimelineConfig {
   readonly chain: { readonly multicall: Hex; readonly guardian?: Hex | undefined };
   readonly pools: readonly Pick<PoolConfig, "pool" | "protocol" | "fromBlock" | "assets">[];
-  readonly hooks?: Readonly<Partial<Record<Hook, Hex | undefined>>> | undefined;
+  readonly hooks?: (Readonly<Partial<Record<Hook, Hex | undefined>>> & FundContracts) | undefined;
   readonly deleverager?: { readonly address: Hex } | undefined;
   readonly proposals?:
     | {
@@ -27,7 +28,7 @@ export interface TimelineConfig {
 
 export type ScoredMarket = Pick<Market, "id" | "kind" | "target">;
 export type Hook = "steward" | "guardian" | "caps";
-export type Role = Hook | "deleverager" | "canceller" | "governor";
+export type Role = Hook | "deleverager" | "canceller" | "governor" | "gate" | "rebalancer";
 
 export interface PoolSource {
   readonly role: "pool";
@@ -98,6 +99,9 @@ export async function findSources(
     addWithPredecessors("deleverager", deleverager?.address),
     ...[...pools].map(addPool),
   ]);
+
+  for (const gate of hooks?.incentives ?? []) sources[gate] = { role: "gate" };
+  for (const { rebalancer } of hooks?.treasury ?? []) sources[rebalancer] = { role: "rebalancer" };
 
   for (const { governor, canceller = [], formerCancellers = [] } of proposals?.governors ?? []) {
     sources[governor] = { role: "governor" };

@@ -5,6 +5,7 @@ import { percent } from "../../lib/words.ts";
 import { nameProposal } from "./draft.ts";
 import type { Author, Draft, DraftDeps } from "./draft.ts";
 import type { ChainLog, DecodedEvent } from "./events.ts";
+import { draftRewardsEntry, draftTreasuryEntry } from "./fund-entries.ts";
 import { draftHookEntry } from "./hook-entries.ts";
 import { draftLoanEntry } from "./loan-entries.ts";
 import { draftPoolEntry, listValues } from "./pool-entries.ts";
@@ -75,6 +76,8 @@ async function draftEntry(event: DecodedEvent, author: Author, deps: DraftDeps):
 
   if (role === "pool" || role === "governor") return null;
   if (role === "canceller") return draftCancellation(event, deps);
+  if (role === "gate") return draftRewardsEntry(event, author, deps);
+  if (role === "rebalancer") return draftTreasuryEntry(event, author, deps);
 
   return role === "deleverager"
     ? draftLoanEntry(event, author, deps)

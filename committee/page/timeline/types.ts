@@ -12,6 +12,34 @@ export interface TimelineState {
   readonly restrictions: readonly Restriction[] | null;
   /** Whatever the filter, and only while `completeSince` is set. A pool whose protocol does not tell them is left out. */
   readonly losses?: readonly PoolLosses[];
+  /** Absent where the node knows of no incentive gate and no rebalancer. Null if they have not been read lately. */
+  readonly funds?: readonly FundState[] | null;
+}
+
+/** How the rewards behind one incentive gate stand, or the treasury's funds along one edge. */
+export interface FundState {
+  readonly kind: "rewards" | "treasury";
+  readonly title: string;
+  /** False while the rewards flow, or the funds lie in their normal vault and could move. */
+  readonly isUnusual: boolean;
+  /** Set for a suspension, a stop and a move. Null if the timeline does not have it. */
+  readonly cause?: TimelineEntry | null;
+  /** What changes this state, in a sentence or two. */
+  readonly ending: string;
+  readonly proposal?: SuggestedProposal;
+}
+
+/** What the form for proposals begins with, where only the DAO can end something. */
+export interface SuggestedProposal {
+  readonly title: string;
+  /** As in a file of `propose`. An ellipsis stands for a value that the node does not know. */
+  readonly lines: readonly string[];
+  /** A file of calls. */
+  readonly calls?: string;
+  /** The pool that the lines change. */
+  readonly pool?: Hex;
+  /** What the lines leave out, a sentence each. */
+  readonly notes?: readonly string[];
 }
 
 /** A pool's liquidations, early repayments and write-offs of up to 30 days. */
@@ -64,7 +92,9 @@ export interface TimelineEntry {
     | "cancellation"
     | "setting"
     | "liquidation"
-    | "write-off";
+    | "write-off"
+    | "rewards"
+    | "treasury";
   /** `admin` is whoever else may change the pool, if no vote is known to have done it. */
   readonly by:
     | "steward"
@@ -76,7 +106,9 @@ export interface TimelineEntry {
     | "dao"
     | "admin"
     | "liquidator"
-    | "pool";
+    | "pool"
+    | "gate"
+    | "rebalancer";
   readonly pool: Hex | null;
   readonly assets: readonly NamedAsset[];
   /** Short sentences, such as "Lowered the LTV of WETH from 80.0 % to 79.3 %." and "Its fall risk was 22.9 %." */
@@ -100,6 +132,8 @@ export interface Restriction extends NamedAsset {
     /** One short sentence, such as "Only a vote of the DAO ends it, and none is under way." */
     readonly sentence: string;
     readonly calls: readonly string[];
+    /** Absent where it ends by itself. */
+    readonly proposal?: SuggestedProposal;
     /** A proposal under way that would end it. */
     readonly vote?: { readonly marketId: Hex; readonly title: string };
   };

@@ -70,7 +70,7 @@ export const aaveControls: Controls = {
   readSwitches,
 };
 
-async function findConfigurator(pool: Hex, at: PinnedReader): Promise<Hex> {
+export async function findConfigurator(pool: Hex, at: PinnedReader): Promise<Hex> {
   const provider = await readView(poolAbi.at(pool).ADDRESSES_PROVIDER(), at);
 
   return readView(providerAbi.at(provider).getPoolConfigurator(), at);
@@ -109,6 +109,7 @@ interface Reserve {
 function listSwitches(configurator: Hex, { asset, configuration, debt, eModes }: Reserve): SetSwitch[] {
   const { paused, frozen, borrowing, ltv, threshold } = decodeConfiguration(configuration);
   const admin = { ...configuratorAbi.at(configurator), ...pauseAbi.at(configurator) };
+  const ofPause: SetSwitch[] = [];
   const found: SetSwitch[] = [];
 
   const describe = (setting: Switch, words: readonly string[], ...calls: Call[]): SetSwitch => ({
@@ -116,18 +117,16 @@ function listSwitches(configurator: Hex, { asset, configuration, debt, eModes }:
     setting,
     calls: words.map((call) => `${call} on the PoolConfigurator ${configurator}`),
     isEndedBy: matchCalls(...calls),
+    ...((setting === "ltv-zero" || setting === "emode-off") && { zeroed: [{ parameter: "restored" }] }),
   });
 
   if (paused) {
     const calls = [admin.setReservePause(asset, false), admin.setPoolPause(false)];
-    found.push(describe("paused", [`setReservePause(${asset}, false)`], ...calls));
+    ofPause.push({
+      ...describe("paused", [`setReservePause(${asset}, false)`], ...calls),
+      lifts: calls.slice(0, 1),
+    });
   }
-
-  if (frozen)
-    return [
-      ...found,
-      { asset, setting: "frozen", isEndedBy: matchCalls(admin.setReserveFreeze(asset, false)) },
-    ];
 
   const reopenings = eModes.map((id) => `setAssetLtvzeroInEMode(${asset}, ${id}, false)`);
   if (ltv === 0n && threshold > 0n) {
@@ -151,8 +150,12 @@ function listSwitches(configurator: Hex, { asset, configuration, debt, eModes }:
     found.push({
       ...describe("borrowing-off", words, admin.setReserveBorrowing(asset, true)),
       mayBeUsual: debt === 0n,
+      lifts: [admin.setReserveBorrowing(asset, true)],
     });
   }
 
-  return found;
+  if (!frozen) return [...ofPause, ...found];
+
+  const lifts = [admin.setReserveFreeze(asset, false)];
+  return [...ofPause, { asset, setting: "frozen", isEndedBy: matchCalls(...lifts), lifts, included: found }];
 }

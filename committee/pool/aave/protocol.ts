@@ -8,6 +8,7 @@ import { AAVE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "./abi.ts";
+import { aaveChanges } from "./changes.ts";
 import { aaveControls } from "./controls.ts";
 import { openAave } from "./loans.ts";
 import { aaveLosses } from "./losses.ts";
@@ -46,6 +47,7 @@ export const aave: Protocol = {
   findTerms: findAaveTerms,
   readUsage: readAaveUsage,
   controls: aaveControls,
+  changes: aaveChanges,
   losses: aaveLosses,
 };
 

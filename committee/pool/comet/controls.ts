@@ -45,11 +45,12 @@ export const cometControls: Controls = {
     );
 
     const set = FLAGS.filter((_, place) => flags[place]);
-    const isEndedBy = matchCalls(pauseAbi.at(pool).pause(false, false, false, false, false));
+    const lifts = [pauseAbi.at(pool).pause(false, false, false, false, false)];
+    const isEndedBy = matchCalls(...lifts);
 
     const coarse = set
       .filter((setting) => setting !== "transfer-off" || !set.includes("frozen"))
-      .map((setting) => ({ asset: pool, setting, calls: [describeUnpausing(pool)], isEndedBy }));
+      .map((setting) => ({ asset: pool, setting, calls: [describeUnpausing(pool)], isEndedBy, lifts }));
 
     return [...coarse, ...(await readFinePauses(pool, at))];
   },

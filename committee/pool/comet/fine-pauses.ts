@@ -16,6 +16,20 @@ export const flagsAbi = new Abi([
   "function extendedPauseFlags() view returns (uint24)",
 ]);
 
+const settersAbi = new Abi([
+  "function pauseLendersWithdraw(bool flag)",
+  "function pauseBorrowersWithdraw(bool flag)",
+  "function pauseCollateralSupply(bool flag)",
+  "function pauseBaseSupply(bool flag)",
+  "function pauseLendersTransfer(bool flag)",
+  "function pauseBorrowersTransfer(bool flag)",
+  "function pauseCollateralTransfer(bool flag)",
+  "function pauseCollateralWithdraw(bool flag)",
+  "function pauseCollateralAssetWithdraw(uint24 index, bool flag)",
+  "function pauseCollateralAssetSupply(uint24 index, bool flag)",
+  "function pauseCollateralAssetTransfer(uint24 index, bool flag)",
+]);
+
 /** In the order of the bits of `extendedPauseFlags`. */
 export const OF_POOL = [
   ["LendersWithdraw", "withdraw-off"],
@@ -79,6 +93,7 @@ export async function readFinePauses(pool: Hex, at: PinnedReader): Promise<SetSw
     asset: pool,
     setting,
     calls: same.map(([name]) => `pause${name}(false) on the market ${pool}`),
+    lifts: same.map(([name]) => settersAbi.at(pool)[`pause${name}`](false)),
   }));
 
   const frozen = listBits(deactivated).map(async (index): Promise<SetSwitch> => ({
@@ -86,6 +101,7 @@ export async function readFinePauses(pool: Hex, at: PinnedReader): Promise<SetSw
     setting: "frozen",
     calls: [describeActivation(pool, index)],
     isEndedBy: matchCalls(market.activateCollateral(index)),
+    lifts: [market.activateCollateral(index)],
   }));
 
   // A deactivation includes the pauses of supplying and transferring, and only an activation lifts them.
@@ -96,6 +112,7 @@ export async function readFinePauses(pool: Hex, at: PinnedReader): Promise<SetSw
         asset: await readCollateral(pool, index, at),
         setting,
         calls: [`pauseCollateralAsset${name}(${index}, false) on the market ${pool}`],
+        lifts: [settersAbi.at(pool)[`pauseCollateralAsset${name}`](index, false)],
       })),
   );
 

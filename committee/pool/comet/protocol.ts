@@ -8,6 +8,7 @@ import { FREE_CALLS } from "../liquidators.ts";
 import { bufferOf } from "../protocol.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { cometAbi } from "./abi.ts";
+import { cometChanges } from "./changes.ts";
 import { cometControls, describeUnpausing } from "./controls.ts";
 import { describeActivation, flagsAbi, listBits } from "./fine-pauses.ts";
 import { openComet } from "./loans.ts";
@@ -62,6 +63,7 @@ export const comet: Protocol = {
   readSettledLoss: readAbsorbedShortfall,
   readUsage: readCometUsage,
   controls: cometControls,
+  changes: cometChanges,
   losses: cometLosses,
 };
 

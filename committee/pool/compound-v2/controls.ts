@@ -65,6 +65,7 @@ const readFactor: ReadChanges = async ({ eMode = 0n, market, from, to }, pool, a
           asset,
           setting: "terms",
           words: `set an LTV of ${percent(toBps(to))} in eMode ${Number(eMode)} for`,
+          eModeLtv: { eMode: Number(eMode), fromBps: toBps(from), toBps: toBps(to) },
         },
       ];
 };
@@ -119,7 +120,9 @@ export const compoundV2Controls: Controls = {
     const ofVai = comptroller.venus === "core" ? await describeVaiReopening(pool, at) : [];
 
     return switches.map((one) =>
-      one.setting === "borrowing-off" ? { ...one, calls: [...(one.calls ?? []), ...ofVai] } : one,
+      one.setting === "borrowing-off" && ofVai[0] !== undefined
+        ? { ...one, calls: [...(one.calls ?? []), ...ofVai], leftOut: ofVai[0] }
+        : one,
     );
   },
 };
@@ -153,6 +156,7 @@ async function readPoolSwitches(pool: Hex, { venus }: Comptroller, at: PinnedRea
       setting,
       calls: [`${setter}(false) on the comptroller ${pool}`],
       isEndedBy: matchCalls(adminAbi.at(pool)[setter](false)),
+      lifts: [adminAbi.at(pool)[setter](false)],
     }));
 }
 
@@ -169,6 +173,9 @@ async function readAssetSwitches(
     .map((first) => ({
       ...first,
       calls: each.flat().flatMap(({ setting, calls = [] }) => (setting === first.setting ? calls : [])),
+      ...(first.lifts && {
+        lifts: each.flat().flatMap(({ setting, lifts = [] }) => (setting === first.setting ? lifts : [])),
+      }),
     }));
 
   const supply = set.find(({ setting }) => setting === "supply-off");
@@ -177,7 +184,10 @@ async function readAssetSwitches(
 
   const included = ["supply-off", "borrowing-off", ...(venus === null ? [] : ["ltv-zero", "emode-off"])];
   const rest = set.filter(({ setting }) => !included.includes(setting));
-  return [{ asset: supply.asset, setting: "frozen", isEndedBy: supply.isEndedBy }, ...rest];
+  const { asset, isEndedBy, lifts = [] } = supply;
+  const others = set.filter((one) => one !== supply && !rest.includes(one));
+
+  return [{ asset, setting: "frozen", isEndedBy, lifts, included: others }, ...rest];
 }
 
 async function readMarketSwitches(
@@ -199,12 +209,14 @@ async function readMarketSwitches(
 
   const set = rows
     .filter((_, place) => flags[place])
-    .map(({ setting, words, isEndedBy }) => ({
+    .map(({ setting, words, isEndedBy, lift }): SetSwitch => ({
       asset,
       setting,
       mayBeUsual: setting === "borrowing-off" && debt === 0n,
       calls: [`${words} on the comptroller ${pool}`],
       isEndedBy,
+      lifts: [lift],
+      ...(setting === "borrowing-off" && venus === null && { isShared: true }),
     }));
 
   return [...set, ...(await readZeroFactors(pool, venus, market, at))];
@@ -216,14 +228,16 @@ async function readZeroFactors(
   { address, asset, collateralFactor, threshold = 0n }: Market,
   at: PinnedReader,
 ): Promise<SetSwitch[]> {
-  const ofEModes = (venus === "core" ? await readEModeRatios(pool, address, at) : [])
-    .filter((ratios) => ratios.collateralFactor === 0n && ratios.threshold > 0n)
-    .map(
-      (ratios) =>
-        `setCollateralFactor(${ratios.eMode}, ${address}, E_MODE_FACTOR, ${ratios.threshold}) on the comptroller ${pool}`,
-    );
+  const closed = (venus === "core" ? await readEModeRatios(pool, address, at) : []).filter(
+    (ratios) => ratios.collateralFactor === 0n && ratios.threshold > 0n,
+  );
+  const zeroed = closed.map(({ eMode }) => ({ parameter: "ltv", eMode }) as const);
+  const ofEModes = closed.map(
+    (ratios) =>
+      `setCollateralFactor(${ratios.eMode}, ${address}, E_MODE_FACTOR, ${ratios.threshold}) on the comptroller ${pool}`,
+  );
   if (collateralFactor > 0n)
-    return ofEModes.length === 0 ? [] : [{ asset, setting: "emode-off", calls: ofEModes }];
+    return ofEModes.length === 0 ? [] : [{ asset, setting: "emode-off", calls: ofEModes, zeroed }];
 
   const call =
     venus === null
@@ -235,6 +249,7 @@ async function readZeroFactors(
       setting: "ltv-zero",
       mayBeUsual: threshold === 0n,
       calls: [`${call} on the comptroller ${pool}`, ...ofEModes],
+      zeroed: [{ parameter: "ltv" }, ...zeroed],
     },
   ];
 }
@@ -243,6 +258,7 @@ interface MarketSwitch {
   readonly setting: Switch;
   readonly view: View<boolean>;
   readonly words: string;
+  readonly lift: Call;
   readonly isEndedBy: (call: Call) => boolean;
 }
 
@@ -256,6 +272,7 @@ function listCompoundSwitches(pool: Hex, market: Hex): MarketSwitch[] {
     setting,
     view: comptrollerAbi.at(pool)[getter](market),
     words: `${setter}(${market}, false)`,
+    lift: adminAbi.at(pool)[setter](market, false),
     isEndedBy: matchCalls(adminAbi.at(pool)[setter](market, false)),
   }));
 }
@@ -266,6 +283,13 @@ const listVenusSwitches = (pool: Hex, market: Hex, isCore: boolean): MarketSwitc
     setting,
     view: venusAbi.at(pool).actionPaused(market, action),
     words: `${isCore ? "_" : ""}setActionsPaused([${market}], [${action}${setting === "withdraw-off" ? ", 8" : ""}], false)`,
+    lift: adminAbi
+      .at(pool)
+      [isCore ? "_setActionsPaused" : "setActionsPaused"](
+        [market],
+        setting === "withdraw-off" ? [action, 8] : [action],
+        false,
+      ),
     isEndedBy: ({ target, data }) => target === pool && isUnpausing(data, market, action),
   }));
 

@@ -15,6 +15,7 @@ import type { Health, Listing, Listings, Protocol, Shares, WriteOff } from "../p
 import { readSymbol } from "../symbols.ts";
 import { comptrollerAbi, marketAbi, oracleAbi, venusMarketAbi } from "./abi.ts";
 import { callsWith } from "./book.ts";
+import { compoundV2Changes, venusChanges } from "./changes.ts";
 import { compoundV2Controls } from "./controls.ts";
 import { openCompoundV2 } from "./loans.ts";
 import { compoundV2Losses } from "./losses.ts";
@@ -63,6 +64,7 @@ export const compoundV2: Protocol = {
   findTerms: findCompoundV2Terms,
   readUsage: readCompoundV2Usage,
   controls: compoundV2Controls,
+  changes: compoundV2Changes,
   losses: compoundV2Losses,
 };
 
@@ -96,6 +98,7 @@ export const venus: Protocol = {
   healthOf,
   readUsage: readCompoundV2Usage,
   controls: compoundV2Controls,
+  changes: venusChanges,
   losses: compoundV2Losses,
 };
 

@@ -12,7 +12,7 @@ const readMarketCap: ReadChanges = async ({ id, cap }, vault, at) => {
   const morpho = await readView(vaultAbi.at(vault).MORPHO(), at);
   const { collateralToken } = await readView(blueAbi.at(morpho).idToMarketParams(id as Hex), at);
 
-  return collateralToken === NOBODY ? [] : describeCap(vault, collateralToken, Number(cap), at);
+  return collateralToken === NOBODY ? [] : describeCap(vault, collateralToken, Number(cap), at, id as Hex);
 };
 
 const readAbsoluteCap: ReadChanges = ({ id, idData, cap }, vault, at) => {
@@ -34,10 +34,18 @@ export const morphoControls: Controls = {
   readSwitches,
 };
 
-async function describeCap(vault: Hex, asset: Hex, cap: number, at: PinnedReader): Promise<PoolChange[]> {
+async function describeCap(
+  vault: Hex,
+  asset: Hex,
+  cap: number,
+  at: PinnedReader,
+  market?: Hex,
+): Promise<PoolChange[]> {
   const unit = await readView(vaultAbi.at(vault).asset(), at);
 
-  return [{ asset, setting: "supply cap", tokens: cap / (await unitOf(unit, at)), unit }];
+  return [
+    { asset, setting: "supply cap", tokens: cap / (await unitOf(unit, at)), unit, ...(market && { market }) },
+  ];
 }
 
 async function readSwitches(address: Hex, at: PinnedReader, named: readonly Hex[]): Promise<SetSwitch[]> {
@@ -56,8 +64,12 @@ async function readSwitches(address: Hex, at: PinnedReader, named: readonly Hex[
         ? [await readView(vault.absoluteCap(capIdOf(asset)), at)]
         : await Promise.all(markets.map(async ({ id }) => (await readView(vault.config(id), at)).cap));
 
+    const scopes =
+      found.version === 2 || markets.length === 1 ? [{}] : markets.map(({ id }) => ({ market: id }));
+    const zeroed = scopes.map((scope) => ({ ...scope, parameter: "supplyCap" }) as const);
+
     return caps.every((cap) => cap === 0n)
-      ? [{ asset, setting: "frozen", mayBeUsual: markets.length === 0 }]
+      ? [{ asset, setting: "frozen", mayBeUsual: markets.length === 0, zeroed }]
       : [];
   });
 

@@ -8,6 +8,7 @@ import { FREE_CALLS } from "../liquidators.ts";
 import type { Listing, Listings, Protocol } from "../protocol.ts";
 import { marketOracleAbi, PRICE_SCALE } from "./abi.ts";
 import { readCapped } from "./caps.ts";
+import { morphoChanges } from "./changes.ts";
 import { morphoControls } from "./controls.ts";
 import { describeLiftings } from "./lifting.ts";
 import { bonusOf, openVault } from "./loans.ts";
@@ -32,6 +33,7 @@ export const morpho: Protocol = {
   readSettledLoss: readVaultLoss,
   readUsage: readVaultUsage,
   controls: morphoControls,
+  changes: morphoChanges,
   losses: morphoLosses,
 };
 

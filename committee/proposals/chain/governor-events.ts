@@ -5,6 +5,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { EventReader, Fields, GovernorEvent } from "./governors/events.ts";
 import { EDIT_EVENTS } from "./governors/nouns.ts";
 import { GOVERNORS } from "./governors/table.ts";
+import { findMark } from "./marks.ts";
 
 export type { CastVote, CreatedProposal, GovernorEvent, Position } from "./governors/events.ts";
 
@@ -33,17 +34,22 @@ const BY_TOPIC = Map.groupBy(
 const coder = AbiCoder.defaultAbiCoder();
 
 /** Governors index different numbers of an event's first fields. The count of topics says how many. */
-export function readEvent({ topics, data, blockNumber, logIndex }: RawLog): GovernorEvent {
+export function readEvent(log: RawLog): GovernorEvent {
+  const { topics, data, blockNumber, logIndex } = log;
   const [topic = "", ...indexed] = topics.map(lowerHex);
   const at = { blockNumber: BigInt(blockNumber), index: Number(logIndex) };
+  const addMark = (event: GovernorEvent, fields?: Fields): GovernorEvent => {
+    const mark = findMark(log, event, fields);
+    return mark === null ? event : { ...event, mark };
+  };
 
   for (const { types, read } of BY_TOPIC.get(topic) ?? []) {
     const fields = decode(types, indexed, data);
-    if (fields !== null) return { at, ...read(fields, at) };
+    if (fields !== null) return addMark({ at, ...read(fields, at) }, fields);
   }
 
   const first = indexed[0] ?? data.slice(0, 66);
-  return first.length === 66 ? { at, unknown: BigInt(first) } : { at };
+  return first.length === 66 ? addMark({ at, unknown: BigInt(first) }) : { at };
 }
 
 function decode(declared: readonly ParamType[], indexed: readonly Hex[], data: string): Fields | null {

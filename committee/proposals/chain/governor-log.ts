@@ -8,6 +8,7 @@ import type { Block } from "../../chain/chain-reader.ts";
 import { assertCanonical, pastBlock } from "../../chain/rounds.ts";
 import { readEvent } from "./governor-events.ts";
 import type { CastVote, CreatedProposal, GovernorEvent, Position } from "./governor-events.ts";
+import type { Mark } from "./marks.ts";
 
 export type { CreatedProposal } from "./governor-events.ts";
 
@@ -25,6 +26,7 @@ export interface GovernorHistory {
   readonly hasEdits: boolean;
   /** The first words of the events that were not understood. */
   readonly unknown: readonly bigint[];
+  readonly marks?: readonly Mark[];
   /** Of a search that is not finished: only some of the events before this block are known. */
   readonly searchedFrom?: bigint;
 }
@@ -40,6 +42,7 @@ export const historyOf = (events: readonly GovernorEvent[]): GovernorHistory => 
   isWhole: events.some(({ isFirst }) => isFirst),
   hasEdits: events.some(({ isEdit }) => isEdit),
   unknown: events.flatMap(({ unknown }) => unknown ?? []),
+  marks: events.flatMap(({ mark }) => mark ?? []),
 });
 
 /** Events that are read before others get a turn: a long history must not hold up what else the process does. */

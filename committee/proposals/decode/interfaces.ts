@@ -87,6 +87,7 @@ export const INTERFACES = {
     setReceiveAssetsGate(address to) | , as the gate that says who may be paid a withdrawal
     setSendAssetsGate(address to) | , as the gate that says who may deposit
     setMarketAdminPermissionChecker(address to); setMarketAdmin(address to); setRewardsController(address to)
+    setRewardsDistribution(address to) | , as the account that begins its periods of rewards
     setGuardian(address to); setPendingOwner(address to); setPendingGovernor(address to); setManager(address to)
     giveCallPermission(address on, string name, address to) | , to call {name}
     setProposalGuardian((address to, uint96)); _setGuardian(address to); setGuardian(address to, uint96)
@@ -182,7 +183,7 @@ export const INTERFACES = {
     approveVault(address who) | lets {target} move the treasury into the vault {who}
     setEdge((address source, address who, bytes32,uint16,uint16,uint8,uint8,uint8,uint16,uint32,uint32,uint128,uint128)) | lets scores move the treasury from {source} to {who}
     setTotalCap(uint128 cap) | lets {target} move up to {cap} units a day
-    setEmission(uint256 rate) | sets the rewards of {target} to {rate} units a second
+    setEmissionPerSecond(address who, address[] rewards, uint88[] rates) | sets the rewards {rewards} for holders of {who} to {rates} units a second
     list(bytes32 market, (uint16,uint16,uint16,uint16,uint16,uint16,uint16,uint32,uint32,uint32,uint128)) | sells cover for {market}${LAYER_ZERO.caution}`,
   routine: `
     requireScoreBelow(bytes32 asset, uint16 scoreBound, uint32)
@@ -320,6 +321,10 @@ export const INTERFACES = {
     voidOrders(bytes32 market) | voids the signed emergency orders for {market}
     bind(bytes32 market, string, address) | publishes the score of {market} in {target}
     unbind(bytes32 market) | stops publishing the score of {market} in {target}
+    setEmission(uint256 emission)
+    lowerEdgeCap(bytes32 edge, uint128 cap) | lets {target} move at most {cap} units a day along {edge}
+    lowerTotalCap(uint128 cap) | lets {target} move at most {cap} units a day
+    forget(bytes32 edge) | leaves the treasury's funds in the refuge of {edge} for good
     haltEdge(bytes32 edge) | stops the treasury's moves along {edge}
     dropVault(address who) | stops moving the treasury into the vault {who}
     stopSales(bytes32 market) | stops selling cover for {market}`,

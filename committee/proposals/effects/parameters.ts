@@ -183,6 +183,15 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
   borrowRewards: speed("the borrowers' rewards", "COMP a block", 10n ** 18n, 0.5),
   trackingSpeed: speed("the lenders' rewards", "tokens a second", 10n ** 15n, 0.02),
   borrowTrackingSpeed: speed("the borrowers' rewards", "tokens a second", 10n ** 15n, 0.02),
+  emission: {
+    name: "the rewards",
+    show: (value) =>
+      value === 0n
+        ? "nothing"
+        : `${ratio(value * 86_400n, 10n ** 18n).toLocaleString("en-US", { maximumSignificantDigits: 4 })} tokens a day (at 18 decimals)`,
+    danger: (before, after) => (after > (before ?? 0) ? NOTABLE : 0),
+    risk: "the DAO pays more rewards than now",
+  },
   price: {
     name: "the price",
     show: (value) => (value === 0n ? "none" : ratio(value, 10n ** 8n).toLocaleString("en-US")),

@@ -30,6 +30,7 @@ export const powersAbi = new Abi([
   "function votingDelay() view returns (uint256)",
   "function votingPeriod() view returns (uint256)",
   "function proposalThreshold() view returns (uint256)",
+  "function emission() view returns (uint256)",
   "function hasRole(bytes32 role, address holder) view returns (uint256)",
 ]);
 
@@ -51,6 +52,7 @@ const GETTERS = {
   votingDelay: "votingDelay",
   votingPeriod: "votingPeriod",
   proposalThreshold: "proposalThreshold",
+  emission: "emission",
 };
 
 /** ERC-1967. A proxy has the first in its code. */

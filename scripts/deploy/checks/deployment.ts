@@ -185,7 +185,8 @@ export async function* checkAllCode(rpc: CheckInput["rpc"], plan: Plan): AsyncGe
 /** Compares everything that was reviewed with what is live, one finding each. */
 export async function* checkDeployment(input: CheckInput): AsyncGenerator<Finding> {
   const { plan, breakwater, rpc } = input;
-  const { markets, pools, forecasts, oracle, protocol, governance, canceller, deleverager } = breakwater;
+  const { markets, pools, forecasts, oracle, protocol, governance, canceller, deleverager, funds } =
+    breakwater;
   const events: EventsOf = (...query) => eventsOf(input, ...query);
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
@@ -221,6 +222,9 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
     ...(deleverager === null
       ? []
       : [["policies of the deleverager", () => deleverager.differences(events)] as const]),
+    ...(funds === null
+      ? []
+      : [["incentive gates and the treasury", () => funds.differences(events)] as const]),
     ...(governance === null ? [] : [["governor and its gate", governance.differences] as const]),
     ...(canceller === null ? [] : [[GATE_PART, canceller.differences] as const]),
   ];

@@ -22,7 +22,7 @@ type Holders = Readonly<Record<string, readonly string[]>>;
 
 /** Who should hold which role of which contract; nobody holds any other. */
 export const reviewedRoles = ({
-  breakwater: { timelock, court, ledger, governance, canceller },
+  breakwater: { timelock, court, ledger, governance, canceller, funds },
   proposers: listed,
   brake = ZeroAddress,
 }: CheckInput): Readonly<Record<string, Holders>> => {
@@ -53,6 +53,9 @@ export const reviewedRoles = ({
       REVOKER_ROLE: brake === ZeroAddress ? registrar : [...registrar, brake],
     },
     RiskParameterFeed: { ...governed, REVOKER_ROLE: daoAndBrake },
+    ...Object.fromEntries(
+      funds?.rebalancers.map(({ id }) => [id, { ...governed, REVOKER_ROLE: daoAndBrake }]) ?? [],
+    ),
   };
 };
 

@@ -76,6 +76,7 @@ function readSubject({ file, url, from, allowsUnprotected = false, budget }: Ask
       listNotices: async () => [
         ...(allowsUnprotected ? ((await listUnprotected()) ?? []) : []),
         ...deployment.notices,
+        ...deployment.dropped,
         ...(await deployment.listGateNotices()),
         ...(await listRecordNotices(deployment.plan, deployment.replacing?.plan)),
         ...((await input.protocol.listNotices?.()) ?? []),

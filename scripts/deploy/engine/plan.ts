@@ -83,6 +83,8 @@ export interface Step extends Call {
   readonly description?: string | undefined;
   /** It takes the role from an adapter that the live policies name. */
   readonly replaces?: boolean;
+  /** It concerns a contract that can be created only once the oracle lists its market. */
+  readonly needsListing?: boolean;
   /** The timelock's operation that it schedules or executes. */
   readonly operation?: string;
 }

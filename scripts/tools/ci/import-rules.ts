@@ -12,6 +12,7 @@ export const LAYERS = [
   "pool",
   "scoring",
   "proposals",
+  "drafts",
   "consensus",
   "alerts",
   "jobs",

@@ -46,6 +46,18 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   ["lendingPauseAbi", "AaveV3LendingPauseAdapter", "lentIds"],
   ["capsAbi", "TrailingCaps", "CapMoved OutsideCapSeen estimatesOf marketIds oracle policyOf preview update"],
   [
+    "gateAbi",
+    "AaveIncentiveGate",
+    "EmissionResumed EmissionSet EmissionSuspended asset calmRounds dao dwell emission emissionManager follow marketId oracle policy reward setEmission suspended word",
+  ],
+  ["gateRoundsAbi", "AaveIncentiveGate", "RoundCounted"],
+  ["stakingGateAbi", "StakingRewardsGate", "NoEmission PeriodRunning NotEnoughRewards distributor release"],
+  [
+    "rebalancerAbi",
+    "TreasuryRebalancer",
+    "EdgeHalted EdgeSet Rebalanced asset edgeOf oracle preview rebalance rebalanceUpTo setEdge stateOf totalCap treasury",
+  ],
+  [
     "deleveragerAbi",
     "Deleverager",
     "Deleveraged borrowerCount borrowers deleverage isDisabled isDust oracle policyOf pool protect provider quote revoke termsOf triggerOf",
@@ -63,7 +75,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "governorAbi",
     "RiskGatedGovernor",
-    "ProposalCreated ProposalExecuted VoteCast VoteCastWithParams CLOCK_MODE token timelock state quorum proposalVotes proposalDeadline proposalRisk riskSettings riskOracle fixRisk proposalEta propose queue execute name votingDelay votingPeriod",
+    "ProposalCreated ProposalExecuted VoteCast VoteCastWithParams CLOCK_MODE token timelock state quorum proposalVotes proposalDeadline proposalRisk riskLimits riskSettings riskOracle fixRisk proposalEta propose queue execute name votingDelay votingPeriod",
   ],
   [
     "cancellerAbi",

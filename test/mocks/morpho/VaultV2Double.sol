@@ -27,6 +27,8 @@ contract VaultV2Double {
 
     event Accept(bytes4 indexed selector, bytes data);
     event Constructor(address indexed owner, address indexed asset);
+    event DecreaseAbsoluteCap(address indexed sender, bytes32 indexed id, bytes idData, uint256 cap);
+    event IncreaseAbsoluteCap(bytes32 indexed id, bytes idData, uint256 cap);
     event RemoveAdapter(address indexed account);
     event Revoke(address indexed sender, bytes4 indexed selector, bytes data);
     event Submit(bytes4 indexed selector, bytes data, uint256 executableAt);
@@ -114,11 +116,13 @@ contract VaultV2Double {
     function increaseAbsoluteCap(bytes calldata idData, uint256 cap) external afterItsWait {
         if (cap < absoluteCap[keccak256(idData)]) revert AbsoluteCapNotIncreasing();
         absoluteCap[keccak256(idData)] = cap;
+        emit IncreaseAbsoluteCap(keccak256(idData), idData, cap);
     }
 
     function decreaseAbsoluteCap(bytes calldata idData, uint256 cap) external onlyIf(_mayTighten()) {
         if (cap > absoluteCap[keccak256(idData)]) revert AbsoluteCapNotDecreasing();
         absoluteCap[keccak256(idData)] = cap;
+        emit DecreaseAbsoluteCap(msg.sender, keccak256(idData), idData, cap);
     }
 
     function setLiquidityAdapterAndData(address route, bytes calldata data) external onlyIf(isAllocator[msg.sender]) {

@@ -2,6 +2,7 @@
 import { keccak256 } from "ethers";
 import { fromHex, lowerHex } from "../../../lib/hex.ts";
 import type { Hex } from "../../../lib/hex.ts";
+import type { Mark } from "../marks.ts";
 
 /** Where an event stands: later ones compare greater. */
 export interface Position {
@@ -52,6 +53,7 @@ export interface GovernorEvent {
   readonly isEdit?: true;
   /** The first word of an event that is not understood. It may be a proposal's id. */
   readonly unknown?: bigint;
+  readonly mark?: Mark;
 }
 
 /** By name. A text comes as its bytes. */

@@ -47,7 +47,11 @@ export async function readChanges(input: CheckInput): Promise<Changes> {
   const { batches, later } = await committeeChanges(input);
   const { scheduled = [], voted = [] } = (await input.breakwater.governance?.changes()) ?? {};
   const scoring = batchOf("Have the governor's proposals scored", scheduled);
-  const rest = [await marketChanges(input), await policyChanges(input), scoring, await settingChanges(input)];
+  const listing = await marketChanges(input);
+  // An edge and a gate keep the event that their market has when they are set up, so they wait for a new list.
+  const funds =
+    listing.length > 0 ? [] : await input.breakwater.funds?.changes((...query) => eventsOf(input, ...query));
+  const rest = [listing, await policyChanges(input), funds ?? [], scoring, await settingChanges(input)];
   return {
     batches: [...batches, ...rest.flat()],
     voted: batchOf("Change the governor's settings", voted),

@@ -5,6 +5,7 @@ import type { Changes } from "./batches.ts";
 import { eventsOf } from "../../engine/events.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { addressFrom } from "../../checks/listings.ts";
+import { EVENT_COPY } from "../pool/score-feeds.ts";
 import { addressOf, callOf, openSteps, stepOf } from "../../engine/plan.ts";
 import type { Call, Step } from "../../engine/plan.ts";
 import { argumentsOf, operationOf } from "../../engine/timelock.ts";
@@ -207,23 +208,27 @@ export async function planLive(
     .filter((one) => !wanted.includes(one))
     .map((one) => cancelStep(input, one, proposer, byVote));
   const { schedules, executes, waits } = await timelockSteps(input, timed, proposer);
-  // A score feed copies its market's event when it is created.
   const needed = open.filter((step) =>
     step.operation === undefined
-      ? !(listsMarkets && step.creates?.endsWith("ScoreFeed"))
+      ? !(listsMarkets && (step.needsListing ?? EVENT_COPY.test(step.creates ?? "")))
       : first.includes(step),
   );
+  const ofFunds = needed.filter((step) => breakwater.funds?.grants.includes(step));
   // An adapter keeps its role until the policies that name its successor are due.
-  const kept = needed.filter(({ replaces }) => replaces !== true || executes.length === timed.length);
+  const kept = needed
+    .filter((step) => !ofFunds.includes(step))
+    .filter(({ replaces }) => replaces !== true || executes.length === timed.length);
   // An outdated policy has to go before the adapters get the roles that it waits for.
   const granting = kept.findIndex(({ kind, operation }) => kind === "role" || operation !== undefined);
   const asked = kept.toSpliced(granting === -1 ? kept.length : granting, 0, ...cancels, ...schedules);
   return {
-    steps: [...asked, ...executes, ...votes],
+    steps: [...asked, ...executes, ...votes, ...ofFunds],
     batches,
     waiting: [...waits, ...changes.later],
     proposer,
     governor: byVote ? proposer : breakwater.governance?.governor,
-    canBeTried: needed.every(({ to }) => to === timelock) && schedules.length + votes.length > 0,
+    canBeTried:
+      needed.every((step) => step.to === timelock || ofFunds.includes(step)) &&
+      schedules.length + votes.length > 0,
   };
 }

@@ -3,8 +3,14 @@ import type { RiskCanceller } from "../../../../types/ethers-contracts/index.ts"
 import type { CheckedSection } from "./canceller/plan.ts";
 import { nullIfUnread, readDaoAt } from "./dao/reader.ts";
 import { ParametersError } from "../../parameters.ts";
-import { describeQuorums, explainUnraised, readQuorumBase, readVoteDecimals, toQuorums } from "./quorums.ts";
-import type { QuorumBase, QuorumTerms } from "./quorums.ts";
+import {
+  describeQuorums,
+  explainUnraised,
+  readQuorumBase,
+  readVoteDecimals,
+  toQuorums,
+} from "../../../../committee/proposals/chain/quorums.ts";
+import type { QuorumBase, QuorumTerms } from "../../../../committee/proposals/chain/quorums.ts";
 
 const UNREAD =
   "The DAO's quorum could not be read, so the gate may raise none. Name an endpoint that takes state overrides, or deploy Multicall3.";

@@ -5,7 +5,12 @@ import type { Call } from "../../../../committee/lib/calls.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { findChangeGas } from "../../../../committee/node/bill/changes.ts";
-import { NOT_ESTIMATED, describeMonthlyGas, estimateGas } from "../../../../committee/node/bill/gas.ts";
+import {
+  FUNDS_BILL,
+  NOT_ESTIMATED,
+  describeMonthlyGas,
+  estimateGas,
+} from "../../../../committee/node/bill/gas.ts";
 import type { Workload } from "../../../../committee/node/bill/gas.ts";
 import { describeMonthlyRequests, readBlockTime } from "../../../../committee/node/bill/requests.ts";
 import type { RequestSetup } from "../../../../committee/node/bill/requests.ts";
@@ -71,6 +76,7 @@ export async function describeBill(deployment: OpenDeployment, priceWei: bigint)
   return [
     `In a calm month, the committee spends ${gas}. ${NOT_ESTIMATED}.`,
     `One change of a ratio or a cap costs about ${estimateChangeGas(input.protocol).toLocaleString("en")} gas.`,
+    ...(breakwater.funds === null ? [] : [FUNDS_BILL]),
     ...(ledger.sampleRounds === undefined && breakwater.markets.length > 0
       ? [
           'The ledger rates every round. With "ledger.sampleRounds" it rates a sample, for a fraction of that gas.',

@@ -11,7 +11,7 @@ import { addressOf, callOf } from "../../engine/plan.ts";
 import type { Call, Plan } from "../../engine/plan.ts";
 import { checkQuorums, readQuorumTerms } from "../gate/quorum-check.ts";
 import type { QuorumReport } from "../gate/quorum-check.ts";
-import { ONE_BPS } from "../gate/quorums.ts";
+import { ONE_BPS } from "../../../../committee/proposals/chain/quorums.ts";
 
 const TOKEN = new Abi([
   "function CLOCK_MODE() view returns (string)",

@@ -6,6 +6,8 @@ import { planOnProtocol } from "./plan.ts";
 import type { AnyBreakwater } from "./plan.ts";
 import { openCanceller } from "../gate/canceller/open.ts";
 import { openGovernance } from "./governor.ts";
+import { FUND_CONTRACT } from "../funds/plan.ts";
+import { EVENT_COPY } from "./score-feeds.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "../../network-parameters.ts";
 import { ParametersError } from "../../parameters.ts";
@@ -91,7 +93,7 @@ export const openDeployment = async (
     deploymentId: name,
   };
   const pinned = Object.entries(known).map(
-    ([id, contract]) => [id, { ...contract, isPinned: isLive && !id.endsWith("ScoreFeed") }] as const,
+    ([id, contract]) => [id, { ...contract, isPinned: isLive && !EVENT_COPY.test(id) }] as const,
   );
   const revised = await protocol.revise?.(known);
   const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
@@ -104,7 +106,7 @@ export const openDeployment = async (
     return { plan, breakwater: await planOnProtocol(plan, input, deployer) };
   };
   const first = await planWith({});
-  const outdated = await outdatedFeeds(first.plan, first.breakwater);
+  const outdated = await listOutdatedCopies(first.plan, first.breakwater);
   const { plan, breakwater } = Object.keys(outdated).length === 0 ? first : await planWith(outdated);
   chain.events?.archive.searchAlong([
     ...plan.contracts.map(({ address }) => address),
@@ -120,6 +122,12 @@ export const openDeployment = async (
   plan.steps.push(...revocations.map((step): Step => ({ ...step, kind: "role" })));
 
   const { notices } = reviewed;
+  const dropped = Object.entries(known)
+    .filter(([id]) => isLive && FUND_CONTRACT.test(id) && plan.contracts.every((one) => one.id !== id))
+    .map(
+      ([id, { address }]) =>
+        `The file no longer has ${id} (${address}), which keeps its rights, and which anybody can call: have the DAO take them back.`,
+    );
   const listGateNotices = async (): Promise<readonly string[]> => [
     ...(ofGovernor?.warnings ?? []),
     ...((await gate?.listNotices()) ?? []),
@@ -139,6 +147,8 @@ export const openDeployment = async (
     hasNewSuccessors: namesAnyOf(record, standing.former),
     revocations,
     notices,
+    /** Gates and rebalancers that the record has, and the file lacks, a sentence each. */
+    dropped,
     /** The quorums of the gate in votes, as sentences. */
     quorums: [...(ofGovernor?.quorums ?? []), ...(gate?.quorums ?? [])],
     /** What weakens the gate. */
@@ -147,6 +157,8 @@ export const openDeployment = async (
     advice: async () => [
       ...(await protocol.advice()),
       ...(governed?.notices ?? []),
+      ...(breakwater.funds?.gates.flatMap((one) => one.advice) ?? []),
+      ...dropped,
       ...(await listGateNotices()),
       ...(governed && protocol.admin !== deployer
         ? await adviseOnVotes(protocol, addressOf(breakwater.timelock))
@@ -201,16 +213,23 @@ async function adviseOnVotes(
   ];
 }
 
-/** A score feed serves one event for good, so a market whose event changes gets a new one. */
-const outdatedFeeds = async (plan: Plan, { markets, scoreFeeds }: AnyBreakwater) => {
+/** A market whose event changes gets a new score feed, and new incentive gates. */
+async function listOutdatedCopies(
+  plan: Plan,
+  { markets, pools, forecasts, eventCopies }: AnyBreakwater,
+): Promise<Readonly<Record<string, RenewedContract>>> {
+  const salts = new Map(
+    [...markets, ...pools, ...forecasts].map((one) => [one.marketId, eventHashOf(one.event)]),
+  );
   const outdated: Record<string, RenewedContract> = {};
-  for (const { symbol, event } of markets) {
-    const [address = "", salt] = [scoreFeeds[symbol], eventHashOf(event)];
+
+  for (const { id, address, marketId } of eventCopies) {
+    const salt = salts.get(marketId) ?? "";
     if (
       (await plan.provider.getCode(address)) !== "0x" &&
       (await plan.at("ScoreFeed", address).eventHash()) !== salt
     )
-      outdated[`${symbol}ScoreFeed`] = { salt };
+      outdated[id] = { salt };
   }
   return outdated;
-};
+}

@@ -9,6 +9,8 @@ import { addressOf } from "../../engine/plan.ts";
 import type { Plan, Step } from "../../engine/plan.ts";
 import type { Protocol } from "../../../protocols/deploy.ts";
 import { batchSteps, closing, operationOf } from "../../engine/timelock.ts";
+import { planFunds } from "../funds/plan.ts";
+import { planScoreFeeds } from "./score-feeds.ts";
 import { planTrailingCaps } from "./trailing-caps.ts";
 
 /**
@@ -43,22 +45,23 @@ export const planOnMarket = async <A extends Adapters>(
   const deleverager = planDeleverager(plan, core, { ...input, scoreIds });
   const governance = input.planGovernor?.(plan, { ...core, caps, deleverager }) ?? null;
   const canceller = input.planCanceller?.(plan, { ...core, caps, deleverager }) ?? null;
-  const { timelock, oracle, history, bonds } = core;
+  const { timelock, oracle, bonds } = core;
   if (input.scoreCondition === true && governance === null) plan.create("ScoreCondition", [oracle]);
 
   plan.steps.push(...(await bondSteps(plan, bonds, bondSpec(market, parameters), members, deployer)));
   for (const batch of setupBatches(core, markets, [...pools, ...forecasts], input)) {
     plan.steps.push(...batchSteps(timelock, batch, deployer));
   }
-  const feeds = markets.map(({ symbol, marketId }) => {
-    const feed = plan.create("ScoreFeed", [oracle, marketId, history], `${symbol}ScoreFeed`);
-    return [symbol, addressOf(feed)] as const;
-  });
+  const others = parameters.allScoreFeeds === true ? { pools, forecasts } : { pools: [], forecasts: [] };
+  const feeds = planScoreFeeds(plan, core, { markets, ...others });
+  const dao = canceller?.timelock ?? addressOf(timelock);
+  const funds = await planFunds(plan, core, { ...input, scoreIds, dao });
   const guarded = [...markets, ...forecasts.filter(({ guardian }) => guardian !== null)];
   const policies = [
     ...policyBatches(core, guarded, pools, market.rehearsalGas),
     ...(caps?.batches ?? []),
     ...(deleverager?.batches ?? []),
+    ...(funds?.batches ?? []),
   ];
   const policySteps = policies.map((batch) => batchSteps(timelock, batch, deployer));
   plan.steps.push(...policySteps.map(([schedule]) => schedule));
@@ -68,6 +71,8 @@ export const planOnMarket = async <A extends Adapters>(
   const roles = [...grants, ...(caps?.grants ?? [])].map((step): Step => ({ ...step, kind: "role" }));
   plan.steps.push(...roles, ...policySteps.map(([, execute]) => execute));
   plan.steps.push(...(market.handOver?.(addressOf(timelock)) ?? []));
+  // They come last, because their owners are asked for nothing else, and must hold up no protection.
+  plan.steps.push(...(funds?.grants ?? []));
   return {
     ...core,
     ...adapters,
@@ -85,7 +90,12 @@ export const planOnMarket = async <A extends Adapters>(
     governance,
     /** Null unless the DAO's own governor gets the gate. */
     canceller,
-    scoreFeeds: Object.fromEntries(feeds),
+    /** Null without incentive gates and rebalancers. */
+    funds,
+    /** Of the collaterals, by symbol. */
+    scoreFeeds: Object.fromEntries(markets.map(({ symbol }, place) => [symbol, feeds[place]?.address ?? ""])),
+    /** All score feeds, and the incentive gates. */
+    eventCopies: [...feeds, ...(funds?.gates ?? [])],
     /** Operations of the timelock that wait for the adapters' roles. */
     policyOperations: policies.map(({ calls }) => operationOf(calls)),
   };

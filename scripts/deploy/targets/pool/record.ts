@@ -57,6 +57,16 @@ function proposalsOf(
   return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens, ...ofCanceller }] } };
 }
 
+/** What a node has to know of the incentive gates and the treasury, in the form of `hooks` in node.json. */
+function describeFunds({ funds }: OwnBreakwater): object {
+  if (funds === null) return {};
+
+  return {
+    incentives: funds.gates.map(({ address }) => address),
+    treasury: funds.rebalancers.map(({ address, edgeIds }) => ({ rebalancer: address, edges: edgeIds })),
+  };
+}
+
 /** Earlier releases advised to add these feeds to the record by hand, so those that it has stay. */
 function listModelFeeds(
   { parameters, protocol }: Recorded["input"],
@@ -102,6 +112,7 @@ export const record = async ({
         .map(({ marketId }) => marketId),
       ...poolsOf(input, breakwater),
       ...proposalsOf(input, breakwater, since),
+      ...describeFunds(breakwater),
       ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
     },
     isLive,

@@ -47,7 +47,7 @@ const fixture = async () => {
     members: MEMBERS.map((index) => ({ index, suspended: false })),
     markets: [{ id: lowerHex(hooks.id) }],
   } as unknown as Roster;
-  const aMember = (member: number, overrides: Partial<HookDeps> = {}) => {
+  const aMember = (member: number, overrides: Partial<typeof deps> = {}) => {
     const clock = new QuickClock();
     const metrics = createMetrics("node");
     const turns = new HookTurns({
@@ -119,6 +119,7 @@ describe("The members' turns at the hooks", function () {
     const { rpc } = await aHookCallerOn(connection, await deployHooks(connection));
     const { turns } = aMember(0, {
       rpc: {
+        head: (signal) => rpc.head(signal),
         send: (...call) => rpc.send(...call),
         callPending: (...call) =>
           down ? Promise.reject(new Error("no endpoint answers")) : rpc.callPending(...call),

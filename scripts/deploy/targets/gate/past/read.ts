@@ -8,8 +8,8 @@ import { historyOf } from "../../../../../committee/proposals/chain/governor-log
 import { titleOf } from "../../../../../committee/proposals/chain/snapshot.ts";
 import { startProgress } from "../../../../command-line/terminal.ts";
 import { SIGNAL, nullIfUnread, readDaoAt } from "../dao/reader.ts";
-import { readQuorumBase, readVoteDecimals } from "../quorums.ts";
-import type { QuorumBase } from "../quorums.ts";
+import { readQuorumBase, readVoteDecimals } from "../../../../../committee/proposals/chain/quorums.ts";
+import type { QuorumBase } from "../../../../../committee/proposals/chain/quorums.ts";
 import { replayProposal } from "./replay.ts";
 import type { ExecutedProposal, ReplayInput } from "./replay.ts";
 import { REQUEST_LIMITS, limitRequests } from "./request-limit.ts";

@@ -15,8 +15,8 @@ import type { CancellerTerms } from "../../../schemas/canceller.ts";
 import { SIGNAL, hasCodeAt, readDaoAt } from "../dao/reader.ts";
 import type { DaoSource } from "../dao/reader.ts";
 import type { ExistingDao } from "../dao/check-governor.ts";
-import { readQuorumBase } from "../quorums.ts";
-import type { QuorumBase, RiskClass } from "../quorums.ts";
+import { readQuorumBase } from "../../../../../committee/proposals/chain/quorums.ts";
+import type { QuorumBase, RiskClass } from "../../../../../committee/proposals/chain/quorums.ts";
 
 export interface ReplayInput {
   readonly chain: DaoSource;

@@ -1,8 +1,8 @@
 // A DAO's past under the gate, as Markdown that also reads on a screen.
 import { printable, trueOf } from "../../../../../committee/lib/words.ts";
 import { table } from "../../../../report/markdown.ts";
-import { describeQuorums, formatVotes, toQuorums } from "../quorums.ts";
-import type { QuorumTerms } from "../quorums.ts";
+import { describeQuorums, formatVotes, toQuorums } from "../../../../../committee/proposals/chain/quorums.ts";
+import type { QuorumTerms } from "../../../../../committee/proposals/chain/quorums.ts";
 import type { DaoPast } from "./read.ts";
 import { TOLERATED_ONE_IN, countStoppedAsElevated, isShortAs, judge, suggestTerms } from "./verdict.ts";
 import type { PastProposal, UnreadCause } from "./verdict.ts";

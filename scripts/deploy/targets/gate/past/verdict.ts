@@ -1,6 +1,6 @@
 // What a gate's terms would have done to proposals that a DAO executed.
-import { ONE_BPS, toQuorums } from "../quorums.ts";
-import type { QuorumBase, QuorumTerms, RiskClass } from "../quorums.ts";
+import { ONE_BPS, toQuorums } from "../../../../../committee/proposals/chain/quorums.ts";
+import type { QuorumBase, QuorumTerms, RiskClass } from "../../../../../committee/proposals/chain/quorums.ts";
 
 /** The Elevated quorum may stop one executed proposal in so many. */
 export const TOLERATED_ONE_IN = 20;

@@ -13,7 +13,7 @@ import { REQUEST_LIMITS } from "../../../../../../scripts/deploy/targets/gate/pa
 import { isShortAs, judge } from "../../../../../../scripts/deploy/targets/gate/past/verdict.ts";
 import { describePast } from "../../../../../../scripts/deploy/targets/gate/past/turnout-table.ts";
 import { Plan } from "../../../../../../scripts/deploy/engine/plan.ts";
-import { toQuorums } from "../../../../../../scripts/deploy/targets/gate/quorums.ts";
+import { toQuorums } from "../../../../../../committee/proposals/chain/quorums.ts";
 import { findDefaultWindow } from "../../../../../../scripts/deploy/targets/gate/score-window.ts";
 import { aFundedDao } from "../../../../../committee/jobs/governance/aWatchedDao.ts";
 import {

@@ -1,23 +1,43 @@
-import type { Dao } from "../../committee/proposals/chain/dao.ts";
-import { PARAMETERS } from "../../committee/proposals/effects/parameters.ts";
-import { readAround } from "../../committee/proposals/chain/simulate.ts";
-import { mapView } from "../../committee/lib/calls.ts";
-import type { Call } from "../../committee/lib/calls.ts";
-import {
-  configuratorAbi,
-  decodeConfiguration,
-  EMODES,
-  hasReserve,
-  poolAbi,
-} from "../../committee/pool/aave/abi.ts";
-import type { Configuration } from "../../committee/pool/aave/abi.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
-import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
-import { readOptionalViews, silence } from "../../committee/chain/views.ts";
-import type { Question } from "../../committee/pool/probes.ts";
-import { ReviewError } from "./reviewer.ts";
-import type { Draft } from "./reviewer.ts";
-import type { Wish } from "./wishes.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView, readOptionalViews, readView, silence } from "../../chain/views.ts";
+import { mapView } from "../../lib/calls.ts";
+import type { Call } from "../../lib/calls.ts";
+import { ReviewError } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Changes, Expectation, Wish } from "../changes.ts";
+import { configuratorAbi, decodeConfiguration, EMODES, hasReserve, poolAbi, providerAbi } from "./abi.ts";
+import type { Configuration } from "./abi.ts";
+import { findConfigurator } from "./controls.ts";
+
+export const aaveChanges: Changes = {
+  parameters: [
+    "ltv",
+    "threshold",
+    "bonus",
+    "reserveFactor",
+    "supplyCap",
+    "borrowCap",
+    "frozen",
+    "restored",
+    "borrowing",
+  ],
+  findPoolBehind: (named, at) => readOptionalView(providerAbi.at(named).getPool(), at),
+  plan: async (wishes, { pool, asset }, at) =>
+    planReserve(wishes, { pool, asset, configurator: await findConfigurator(pool, at) }, at),
+
+  async readTerms({ pool, asset }, at) {
+    const now = decodeConfiguration(await readView(poolAbi.at(pool).getConfiguration(asset), at));
+
+    return {
+      ltv: Number(now.ltv),
+      threshold: Number(now.threshold),
+      bonus: Math.max(0, Number(now.bonus) - 100_00),
+      reserveFactor: Number(now.reserveFactor),
+      supplyCap: Number(now.supplyCap) || Infinity,
+      borrowCap: Number(now.borrowCap) || Infinity,
+    };
+  },
+};
 
 const SETTERS = {
   borrowCap: "setBorrowCap",
@@ -26,16 +46,6 @@ const SETTERS = {
 } as const;
 
 type Place = Readonly<Record<"pool" | "configurator" | "asset", Hex>>;
-
-/** One value that a reserve must have after the calls. */
-export interface Expectation {
-  /** The line that asks for it. */
-  readonly place: string;
-  readonly what: string;
-  readonly value: bigint;
-  readonly questions: readonly Question[];
-  readonly read: (answers: readonly (Hex | null)[]) => bigint | null;
-}
 
 const questionsOf = ({ pool, configurator, asset }: Place) =>
   [poolAbi.at(pool).getConfiguration(asset), configuratorAbi.at(configurator).getPendingLtv(asset)] as const;
@@ -67,16 +77,7 @@ async function readReserve(place: Place, at: PinnedReader) {
 type Reserve = Awaited<ReturnType<typeof readReserve>>;
 type Wished = Partial<Readonly<Record<Wish["parameter"], Wish>>>;
 
-function refuseImpossible(
-  wishes: readonly Wish[],
-  wished: Wished,
-  { isFrozen, parked, closed }: Reserve,
-): void {
-  const twice = wishes.find((wish) => wishes.find(({ parameter }) => parameter === wish.parameter) !== wish);
-  if (twice)
-    throw new ReviewError(
-      `${twice.place} changes what an earlier line changes for ${twice.asset}: keep one of them.`,
-    );
+function refuseImpossible(wished: Wished, { isFrozen, parked, closed }: Reserve): void {
   const { frozen, restored } = wished;
   if (frozen?.value === BigInt(isFrozen))
     throw new ReviewError(
@@ -113,7 +114,7 @@ function refuseIdleBorrowing({ borrowing, frozen }: Wished, { now, isFrozen }: R
 export async function planReserve(wishes: readonly Wish[], place: Place, at: PinnedReader) {
   const reserve = await readReserve(place, at);
   const wished: Wished = Object.fromEntries(wishes.map((wish) => [wish.parameter, wish]));
-  refuseImpossible(wishes, wished, reserve);
+  refuseImpossible(wished, reserve);
   refuseIdleBorrowing(wished, reserve);
   const { asset } = place;
   const { now, parked, isFrozen, closed } = reserve;
@@ -208,42 +209,9 @@ function expectationsOf(
         })),
       ];
     }
-    const read = fieldOf(parameter);
+    const read = fieldOf(parameter as keyof Configuration);
     const asked = { ...own, what: parameter, value: parameter === "bonus" ? terms.bonus : value, read };
     // Pools before v3.1 lose nothing to a freeze, and later ones park it.
     return [asked, { ...ltv, read: inForceOrParked }];
   });
-}
-
-/**
- * Runs the calls, and throws a sentence unless the pool is then what the file asks for.
- * @param mayBeUnchecked whether to go on where the endpoint cannot simulate
- */
-export async function assertOutcome(
-  expected: readonly Expectation[],
-  { actions }: Draft,
-  { config: { governor }, timelock, at }: Dao,
-  mayBeUnchecked: boolean,
-): Promise<void> {
-  const questions = expected.flatMap((one) => one.questions);
-  const answers = (await readAround({ actions, governor, timelock }, questions, at))?.map(
-    ({ after }) => after,
-  );
-  if (answers === undefined && mayBeUnchecked) return;
-  if (answers === undefined)
-    throw new ReviewError(
-      "The endpoint cannot simulate the calls, so nothing was written or sent: name one that takes state overrides, or add --accept Elevated to go on unchecked.",
-    );
-  for (const { place, what, value, questions: own, read } of expected) {
-    const found = read(answers.splice(0, own.length));
-    if (found === value) continue;
-    const { name = what, show = String } = PARAMETERS[what] ?? {};
-    const outcome =
-      typeof name === "string" && found !== null
-        ? `${name} is ${show(found)} afterwards, not ${show(value)}`
-        : "the pool does not show the change afterwards";
-    throw new ReviewError(
-      `${place} does not come true: in the simulation ${outcome}. Check --pool. Nothing was written or sent.`,
-    );
-  }
 }

@@ -1,10 +1,10 @@
 // The quorums of the three risk classes, in votes.
 import { formatUnits } from "ethers";
-import { readOptionalView } from "../../../../committee/chain/views.ts";
-import { votesAbi } from "../../../../committee/lib/abi.ts";
-import { readNormalQuorum } from "../../../../committee/proposals/chain/canceller.ts";
-import type { Dao } from "../../../../committee/proposals/chain/dao.ts";
-import { readPower } from "../../../../committee/proposals/chain/snapshot.ts";
+import { readOptionalView } from "../../chain/views.ts";
+import { votesAbi } from "../../lib/abi.ts";
+import { readNormalQuorum } from "./canceller.ts";
+import type { Dao } from "./dao.ts";
+import { readPower } from "./snapshot.ts";
 
 export const ONE_BPS = 100_00n;
 

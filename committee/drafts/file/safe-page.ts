@@ -1,4 +1,4 @@
-import { trueOf } from "../../committee/lib/words.ts";
+import { trueOf } from "../../lib/words.ts";
 import type { Entry } from "./draft-call.ts";
 import { isObject } from "./draft-faults.ts";
 

@@ -1,8 +1,8 @@
 // A file that holds the arguments of a Governor's `propose`, as lists side by side.
 import { AbiCoder } from "ethers";
 import { z } from "zod";
-import { address } from "../../committee/lib/schema.ts";
-import { fragmentOf } from "../../committee/proposals/decode/calls.ts";
+import { address } from "../../lib/schema.ts";
+import { fragmentOf } from "../../proposals/decode/calls.ts";
 import type { Entry } from "./draft-call.ts";
 import type { Faults } from "./draft-faults.ts";
 import { callSchema } from "./draft-keys.ts";

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { ZeroAddress, ZeroHash } from "ethers";
-import { isHex, lowerHex } from "../../committee/lib/hex.ts";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { GOVERNORS } from "../../committee/proposals/chain/governors/table.ts";
-import { calldataOf, decodeActions } from "../../committee/proposals/decode/calls.ts";
-import { carriedBy } from "../../committee/proposals/decode/carried.ts";
-import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
+import { isHex, lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { GOVERNORS } from "../../proposals/chain/governors/table.ts";
+import { calldataOf, decodeActions } from "../../proposals/decode/calls.ts";
+import { carriedBy } from "../../proposals/decode/carried.ts";
+import type { ProposalAction } from "../../proposals/snapshot.ts";
 import { isObject } from "./draft-faults.ts";
 import type { Path } from "./draft-faults.ts";
 import { DATA_KEYS, TARGET_KEYS } from "./draft-keys.ts";

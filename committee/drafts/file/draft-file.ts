@@ -1,14 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import { readJsonFile } from "../../committee/lib/json-file.ts";
-import { address } from "../../committee/lib/schema.ts";
+import { readJsonFile } from "../../lib/json-file.ts";
+import type { JsonFile } from "../../lib/json-file.ts";
+import { address } from "../../lib/schema.ts";
 import { readCall } from "./draft-call.ts";
 import type { DraftCall, Entry } from "./draft-call.ts";
 import { Faults, isObject } from "./draft-faults.ts";
 import type { Path } from "./draft-faults.ts";
 import { TARGET_KEYS, chainId } from "./draft-keys.ts";
 import { ARGUMENT_KEYS, hasGovernorArguments, listArgumentCalls } from "./governor-arguments.ts";
-import type { Draft } from "./reviewer.ts";
+import type { Draft } from "../draft.ts";
 import { chooseTransactions } from "./safe-page.ts";
 import { describeNumberedSteps, findStrayCalls } from "./stray-calls.ts";
 
@@ -16,6 +17,8 @@ export interface DraftFile extends Draft {
   readonly chainId: number | undefined;
   /** The type of proposal, where the file names one. */
   readonly type?: bigint;
+  /** Set where some of `actions` are a Safe's refunds of gas, which the file does not list as calls. */
+  readonly hasRefunds?: true;
 }
 
 /** The list of calls in our calls.json, in a file of Safe's Transaction Builder, in Tally's export, and on a page of Safe's service. */
@@ -53,8 +56,9 @@ interface Layout extends Pick<DraftFile, "type"> {
 }
 
 /** Reads every call of a file, or throws one sentence that names the place of each fault. */
-export function readDraftFile(file: string): DraftFile {
-  const source = readJsonFile(file);
+export const readDraftFile = (file: string): DraftFile => parseDraftFile(readJsonFile(file));
+
+export function parseDraftFile(source: JsonFile): DraftFile {
   const faults = new Faults();
   const { entries, list, rest, header, type, warnings: ofLayout = [] } = findCalls(source.json, [], faults);
 
@@ -90,6 +94,7 @@ export function readDraftFile(file: string): DraftFile {
     actions: [...actions, ...calls.flatMap(({ refunds }) => refunds)],
     warnings: [...warnings, ...describeRefunds(calls), ...describeNumberedSteps(source.json)],
     ...(type !== undefined && { type }),
+    ...(calls.some(({ refunds }) => refunds.length > 0) && { hasRefunds: true }),
     chainId: chain,
     executor: safe ?? header?.executor ?? header?.meta?.createdFromSafeAddress ?? undefined,
     description: header === undefined ? null : descriptionOf(header),

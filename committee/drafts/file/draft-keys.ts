@@ -1,8 +1,8 @@
 import { MaxUint256, ZeroAddress } from "ethers";
 import { z } from "zod";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { lowerHex } from "../../committee/lib/hex.ts";
-import { address } from "../../committee/lib/schema.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import { address } from "../../lib/schema.ts";
 
 const BYTES = "must be bytes, 0x and an even number of hexadecimal digits";
 const bytes = z

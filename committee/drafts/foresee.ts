@@ -1,10 +1,11 @@
-import type { Dao } from "../../committee/proposals/chain/dao.ts";
-import type { CreatedProposal } from "../../committee/proposals/chain/governor-log.ts";
-import type { ProposalJson } from "../../committee/proposals/snapshot.ts";
-import { readPower } from "../../committee/proposals/chain/snapshot.ts";
-import { pastOf, proposerOf } from "../../committee/proposals/chain/votes.ts";
-import { findType } from "../../committee/proposals/chain/governors/governor.ts";
-import { askAt } from "../../committee/proposals/chain/governors/table.ts";
+import { withTimeout } from "../lib/signals.ts";
+import type { Dao } from "../proposals/chain/dao.ts";
+import type { CreatedProposal } from "../proposals/chain/governor-log.ts";
+import type { ProposalJson } from "../proposals/snapshot.ts";
+import { readPower } from "../proposals/chain/snapshot.ts";
+import { pastOf, proposerOf } from "../proposals/chain/votes.ts";
+import { findType } from "../proposals/chain/governors/governor.ts";
+import { askAt } from "../proposals/chain/governors/table.ts";
 
 type Place = Pick<CreatedProposal, "id" | "proposer" | "at">;
 
@@ -15,11 +16,18 @@ export interface Foreseen {
   readonly notKnownYet: readonly string[];
 }
 
+interface Circumstances {
+  readonly isGovernor: boolean;
+  readonly hasProposer: boolean;
+  readonly patienceMs?: number | undefined;
+}
+
 const NOT_KNOWN = {
   votes:
     "Who votes. The nodes fix the class in their first round after voting opens, and newly acquired votes that are cast by then count.",
   power: "Voting power that changes hands before voting opens. It was judged as it stands now.",
-  unreadPower: "Whether voting power has changed hands lately: the token does not tell.",
+  unreadPower:
+    "Whether voting power has changed hands lately: the token does not tell, or the endpoint was too slow.",
   timing: "How soon it can take effect: the governor or its timelock does not tell.",
   proposer: "Whether its proposer is new to the DAO: no proposer was named.",
   settings: "The nodes' own settings, such as the contracts that their operators list as verified.",
@@ -28,7 +36,7 @@ const NOT_KNOWN = {
 export async function foreseeVote(
   place: Place,
   dao: Dao,
-  { isGovernor, hasProposer }: Readonly<Record<"isGovernor" | "hasProposer", boolean>>,
+  { isGovernor, hasProposer, patienceMs }: Circumstances,
 ): Promise<Foreseen> {
   const { config, history, times, at } = dao;
   if (!isGovernor)
@@ -40,7 +48,7 @@ export async function foreseeVote(
   const byType = await dao.kind.readTerms(config.governor, askAt(at));
   const terms = byType[Number(findType(dao.timelock, dao.timelocks))];
   const timing = terms === undefined ? null : await foreseeTiming(terms.votingDelay, terms.votingPeriod, dao);
-  const power = await foreseePower(place, terms?.votingDelay ?? 0n, dao);
+  const power = await foreseePower(place, terms?.votingDelay ?? 0n, dao, patienceMs);
 
   return {
     known: {
@@ -81,7 +89,12 @@ async function foreseeTiming(
  * Voting power as the nodes will judge it, if none changes hands from now on. Where the governor counts blocks, those of its
  * delay will have aged the power. Where it counts seconds, no block need come meanwhile, as on a local chain.
  */
-async function foreseePower({ id }: Place, delay: bigint, dao: Dao): Promise<ProposalJson["power"]> {
+async function foreseePower(
+  { id }: Place,
+  delay: bigint,
+  dao: Dao,
+  patienceMs?: number,
+): Promise<ProposalJson["power"]> {
   const { block, times, freshBlocks } = dao;
   const ageing = times.now === block.number ? delay : 0n;
   const toBlock = block.number;
@@ -92,5 +105,16 @@ async function foreseePower({ id }: Place, delay: bigint, dao: Dao): Promise<Pro
   const earlier = await times.timepointOf(fromBlock);
   const before = earlier < settled ? earlier : settled;
 
-  return readPower({ id, voteStart: settled }, { measured: "now", before, fromBlock, toBlock }, dao);
+  const read = (signal: AbortSignal, readsHolders = true): Promise<ProposalJson["power"]> =>
+    readPower(
+      { id, voteStart: settled },
+      { measured: "now", before, fromBlock, toBlock },
+      { ...dao, at: { ...dao.at, signal } },
+      readsHolders,
+    );
+
+  const { signal } = dao.at;
+  return patienceMs === undefined
+    ? read(signal)
+    : withTimeout(patienceMs, signal, read).catch(() => read(signal, false));
 }

@@ -1,9 +1,9 @@
 import { AbiCoder, FunctionFragment, Interface, dataLength } from "ethers";
-import type { Hex } from "../../committee/lib/hex.ts";
-import { lowerHex } from "../../committee/lib/hex.ts";
-import { fragmentOf } from "../../committee/proposals/decode/calls.ts";
-import { refundsOf } from "../../committee/proposals/decode/refund.ts";
-import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import { fragmentOf } from "../../proposals/decode/calls.ts";
+import { refundsOf } from "../../proposals/decode/refund.ts";
+import type { ProposalAction } from "../../proposals/snapshot.ts";
 import { isObject } from "./draft-faults.ts";
 import type { Faults, Path } from "./draft-faults.ts";
 import { DATA_KEYS, TARGET_KEYS, callSchema, isKnownKey, isOrdinaryTransaction } from "./draft-keys.ts";

@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import type { JsonFile } from "../../committee/lib/json-file.ts";
-import { faultsOf } from "../../committee/lib/schema.ts";
-import { printable } from "../command-line/terminal.ts";
-import { ReviewError } from "./reviewer.ts";
+import type { JsonFile } from "../../lib/json-file.ts";
+import { faultsOf } from "../../lib/schema.ts";
+import { ReviewError } from "../../lib/errors.ts";
+import { printable } from "../../lib/words.ts";
 
 /** Where a value stands in a file. */
 export type Path = readonly PropertyKey[];

@@ -1,0 +1,262 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Choices } from "../../committee/page/propose/types.ts";
+import type { TimelineState } from "../../committee/page/timeline/types.ts";
+import { ask, useRoute, wordsOf } from "../feeds.ts";
+import type { Shown } from "../feeds.ts";
+import { withNames } from "../format.ts";
+import { Field } from "../sending.tsx";
+import { AddChange } from "./add-change.tsx";
+import { Pick, Text } from "./fields.tsx";
+import { NO_DRAFT, decodeDraft, encodeDraft } from "./link.tsx";
+import type { Draft } from "./link.tsx";
+import { PreviewPanel } from "./preview.tsx";
+import { isEmpty, useDraft } from "./use-draft.ts";
+
+/** An alert knows only the pool and the asset that it is about. */
+const REOPENING = /^reopen-(0x[\da-f]{40})-(0x[\da-f]{40})$/;
+
+/** @param id a draft as `encodeDraft` gives it, `reopen-POOL-ASSET`, or nothing */
+export function ProposeScreen({ id, ...shown }: Shown & { readonly id: string }) {
+  const [, pool, asset] = REOPENING.exec(id) ?? [];
+  const linked = id === "" ? null : decodeDraft(id);
+
+  return (
+    <article class="propose">
+      <h1>New proposal</h1>
+      {pool !== undefined && asset !== undefined ? (
+        <Reopening pool={pool} asset={asset} />
+      ) : (
+        <>
+          {id !== "" && linked === null && (
+            <p class="trouble" role="alert">
+              This link is damaged, so its draft is not shown. Ask for the whole link.
+            </p>
+          )}
+          <Loading key={id} linked={linked} {...shown} />
+        </>
+      )}
+    </article>
+  );
+}
+
+function Reopening({ pool, asset }: Readonly<Record<"pool" | "asset", string>>) {
+  const { answer, trouble } = useRoute<TimelineState>("/api/timeline?limit=1");
+  const { restrictions = null, completeSince = null } = answer ?? {};
+  const own = restrictions?.filter(
+    (one) => one.pool === pool && [asset, pool].includes(one.asset) && one.ending.proposal,
+  );
+  const proposal = (own?.find((one) => one.asset === asset && one.kind === "frozen") ?? own?.[0])?.ending
+    .proposal;
+
+  useEffect(() => {
+    // Until then, the node does not know the values from before the freeze.
+    if (proposal !== undefined && completeSince !== null)
+      location.replace(`#/propose/${encodeDraft(proposal)}`);
+  }, [proposal, completeSince]);
+
+  return (
+    <p role="status">
+      {own?.length === 0
+        ? "Nothing is stopped there now."
+        : (trouble ?? "The node is reading what was stopped.")}{" "}
+      <a href="#/propose">Open an empty form</a>
+    </p>
+  );
+}
+
+/** A large pool takes a while on a slow endpoint. */
+function Loading(props: Shown & { readonly linked: Draft | null }) {
+  const [choices, setChoices] = useState<Choices | null>(null);
+  const [trouble, setTrouble] = useState<string | null>(null);
+
+  useEffect(() => {
+    if (trouble !== null) return undefined;
+
+    const stop = new AbortController();
+    ask<Choices>("/api/choices", stop.signal).then(setChoices, (error: unknown) => {
+      if (!stop.signal.aborted) setTrouble(wordsOf(error));
+    });
+    return () => {
+      stop.abort();
+    };
+  }, [trouble]);
+
+  if (choices !== null) return <Form choices={choices} {...props} />;
+  if (trouble === null) return <p role="status">The node is reading what can be changed.</p>;
+
+  return (
+    <p class="trouble" role="alert">
+      {trouble}{" "}
+      <button
+        type="button"
+        onClick={() => {
+          setTrouble(null);
+        }}
+      >
+        Try again
+      </button>
+    </p>
+  );
+}
+
+function Form({
+  choices,
+  linked,
+  ...shown
+}: Shown & { readonly choices: Choices; readonly linked: Draft | null }) {
+  const { draft, other, change, forget } = useDraft(linked);
+  const { daos, pools, problems } = choices;
+  const { title, text, lines, calls, notes = [] } = draft;
+  const governor = draft.governor ?? daos[0]?.governor ?? "";
+  const pool = draft.pool ?? pools[0]?.pool;
+  const form = { governor, pool, title, text, lines, calls };
+
+  return (
+    <>
+      {other !== null && (
+        <p class="note">
+          You have a draft of your own, “{other.title}”. A change to this one replaces it.{" "}
+          <a href="#/propose">Open yours</a>
+        </p>
+      )}
+      {problems.map((problem) => (
+        <p key={problem} class="doubt">
+          {withNames(problem, {})}
+        </p>
+      ))}
+      <section class="panel">
+        <h2>Changes</h2>
+        {daos.length > 1 && (
+          <Pick
+            name="DAO"
+            value={governor}
+            options={daos.map((dao) => [dao.governor, dao.name])}
+            onChange={(value) => {
+              change({ governor: value });
+            }}
+          />
+        )}
+        {pools.length > 1 && (
+          <Pick
+            name="Pool"
+            value={pool ?? ""}
+            options={pools.map((one) => [one.pool, withNames(`${one.title} ${one.pool}`, {})])}
+            onChange={(value) => {
+              change({ pool: value });
+            }}
+          />
+        )}
+        <Lines
+          lines={lines}
+          onChange={(next) => {
+            change({ lines: next });
+          }}
+        />
+        {notes.map((note) => (
+          <p key={note} class="note small">
+            From the link: {note}
+          </p>
+        ))}
+        <AddChange
+          key={pool}
+          choices={choices}
+          pool={pools.find((one) => one.pool === pool)}
+          markets={shown.state.markets}
+          onAdd={(added) => {
+            change({
+              pool,
+              lines: [...lines, ...added.lines],
+              notes: [...notes, ...(added.notes ?? [])],
+              title: title || (added.title ?? ""),
+            });
+          }}
+        />
+        <details open={calls !== ""}>
+          <summary>Calls from a file</summary>
+          <Text
+            name="Paste a file of Safe's Transaction Builder, of Tally, or a list of calls"
+            rows={5}
+            value={calls}
+            onChange={(value) => {
+              change({ calls: value });
+            }}
+          />
+        </details>
+      </section>
+      <section class="panel">
+        <h2>Text</h2>
+        <Text
+          name="Title"
+          value={title}
+          onChange={(value) => {
+            change({ title: value });
+          }}
+        />
+        <Text
+          name="Why, in Markdown"
+          rows={5}
+          value={text}
+          onChange={(value) => {
+            change({ text: value });
+          }}
+        />
+        {!isEmpty(draft) && (
+          <details>
+            <summary>Share or delete this draft</summary>
+            <Field
+              name="Link"
+              value={`${location.origin}${location.pathname}#/propose/${encodeDraft(form)}`}
+            />
+            <button
+              type="button"
+              class="quiet"
+              onClick={() => {
+                change({ ...NO_DRAFT, notes: [], governor: undefined, pool: undefined });
+              }}
+            >
+              Delete the draft
+            </button>
+          </details>
+        )}
+      </section>
+      <PreviewPanel form={form} onProposed={forget} {...shown} />
+    </>
+  );
+}
+
+function Lines({
+  lines,
+  onChange,
+}: {
+  readonly lines: readonly string[];
+  readonly onChange: (lines: readonly string[]) => void;
+}) {
+  if (lines.length === 0) return null;
+
+  return (
+    <ol class="changes">
+      {lines.map((line, i) => (
+        <li key={i} class="field">
+          <Text
+            name={`Change ${i + 1}`}
+            rows={Math.ceil(line.length / 22)}
+            value={line}
+            onChange={(value) => {
+              onChange(lines.with(i, value.replaceAll("\n", " ")));
+            }}
+          />
+          <button
+            type="button"
+            class="quiet"
+            aria-label={`Remove change ${i + 1}`}
+            onClick={() => {
+              onChange(lines.toSpliced(i, 1));
+            }}
+          >
+            Remove
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

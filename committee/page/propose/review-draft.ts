@@ -1,0 +1,130 @@
+// A draft as the rules judge it on a chain: what `review` and `propose` print, and what the web app's form shows.
+import { ZeroHash } from "ethers";
+import type { Draft } from "../../drafts/draft.ts";
+import { foreseeVote } from "../../drafts/foresee.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { percent, usd } from "../../lib/words.ts";
+import type { Dao } from "../../proposals/chain/dao.ts";
+import { foreseeExecution } from "../../proposals/chain/execution.ts";
+import { askAt } from "../../proposals/chain/governors/table.ts";
+import { listCarriedObstacles, listObstacles } from "../../proposals/chain/obstacles.ts";
+import { readPayload, withinLimits } from "../../proposals/chain/payload.ts";
+import type { Tools } from "../../proposals/chain/payload.ts";
+import { listAppointees, warnOfReplacedTargets } from "../../proposals/chain/replaced.ts";
+import { titleOf } from "../../proposals/chain/snapshot.ts";
+import { accountOf } from "../../proposals/effects/list.ts";
+import { draftSnapshot } from "../../proposals/snapshot.ts";
+import type { ProposalSnapshot } from "../../proposals/snapshot.ts";
+import { judge, notePartialSearch } from "../review.ts";
+import type { Review } from "../review.ts";
+import { readConditions, readGovernor, voteOf } from "../vote.ts";
+
+export interface DraftParties {
+  readonly proposer?: Hex | undefined;
+  /** False where a Safe or another account makes the calls without a vote. */
+  readonly isGovernor: boolean;
+  /** Whether another account than the governor's timelock makes them. */
+  readonly hasOtherExecutor?: boolean;
+  /** How long it waits to learn whether voting power has changed hands; without it, for as long as that takes. */
+  readonly patienceMs?: number;
+}
+
+export const textOf = ({ description }: Draft) => ({
+  description,
+  title: description === null ? "Draft" : titleOf(description),
+});
+
+export const warningsOf = (
+  { warnings = [] }: Draft,
+  obstacles: readonly string[],
+): Pick<Review, "warnings"> =>
+  warnings.length + obstacles.length > 0 ? { warnings: [...warnings, ...obstacles] } : {};
+
+/** Only Aave's loans can be valued anew. Elsewhere, a lower threshold is told with the loans that it would reach. */
+function warnOfLiquidations(snapshot: ProposalSnapshot): string[] {
+  const { loans = [], unreadLoans = [] } = snapshot.simulation ?? {};
+  const counted = loans
+    .filter(({ dueLoans }) => dueLoans > 0)
+    .map(
+      ({ dueLoans, dueUsd }) =>
+        `It would make ${dueLoans === 1 ? "a loan" : `${dueLoans} loans`} with ${usd(dueUsd)} of debt liquidatable at once.`,
+    );
+  if (loans.length > 0 && unreadLoans.length === 0) return counted;
+
+  const cuts = (accountOf(snapshot)?.effects ?? []).flatMap(({ what, subject, before, after, call }) => {
+    const isThreshold = (what === "threshold" || what === "collateralFactor") && call?.isRemote !== true;
+    if (!isThreshold || before === undefined || after === undefined || after >= before) return [];
+
+    const reached =
+      after === 0n
+        ? "Every loan"
+        : `A loan with a health below ${(Math.ceil((100 * Number(before)) / Number(after)) / 100).toFixed(2)}`;
+    return `It lowers the liquidation threshold of ${subject ?? "an asset"} from ${percent(Number(before))} to ${percent(Number(after))}. ${reached} that rests on it alone would be liquidatable at once. These loans were not counted.`;
+  });
+  return [...counted, ...new Set(cuts)];
+}
+
+export async function examineDraft(
+  draft: Draft,
+  dao: Dao,
+  tools: Tools,
+  { proposer, isGovernor, hasOtherExecutor = false, patienceMs }: DraftParties,
+): Promise<Review & { readonly reverts: boolean; readonly liquidations: readonly string[] }> {
+  const { block, at, config, chainId } = dao;
+  const { governor } = config;
+  const place = { id: 0n, proposer: proposer ?? governor, at: { blockNumber: block.number + 1n, index: 0 } };
+  const { known, notKnownYet } = await foreseeVote(place, dao, {
+    isGovernor,
+    hasProposer: proposer !== undefined,
+    patienceMs,
+  });
+  const actions = withinLimits(draft.actions);
+  const payload = await readPayload(actions, place, dao, tools);
+
+  const hasFailed = tools.simulate.hasFailed({ governor, proposalId: place.id });
+  const isForGovernor = isGovernor && !hasOtherExecutor;
+  const execution =
+    isForGovernor && actions !== null && !hasFailed
+      ? await foreseeExecution(actions, draft.description ?? "", dao)
+      : null;
+
+  const snapshot = draftSnapshot({
+    dao: config.name,
+    chainId,
+    observedAt: Number(block.timestamp),
+    ...known,
+    treasury: dao.treasury && [...dao.treasury],
+    ...textOf(draft),
+    ...payload,
+    ...(execution && { execution }),
+  });
+  const obstacles = [
+    ...(isForGovernor ? await listObstacles(draft.actions, governor, askAt(at)) : []),
+    ...(await listCarriedObstacles(actions ?? [], askAt(at))),
+    ...(await warnOfReplacedTargets(actions ?? [], at, listAppointees(dao.history.proposals))),
+  ];
+  const vote = {
+    ...voteOf(snapshot, governor, ZeroHash as Hex),
+    ...warningsOf(draft, obstacles),
+    conditions: await readConditions(snapshot, at),
+  };
+  const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
+
+  return {
+    ...notePartialSearch(judge(vote, snapshot, bands, hasFailed), dao.history),
+    ...(notKnownYet.length > 0 && { notKnownYet }),
+    reverts: snapshot.simulation?.reverts != null,
+    liquidations: warnOfLiquidations(snapshot),
+  };
+}
+
+/** The review of a proposal that is about to be made, with the names and the warnings that only its author knows of. */
+export function addOwnWords(
+  { liquidations, ...review }: Omit<Awaited<ReturnType<typeof examineDraft>>, "reverts">,
+  names: Readonly<Record<string, string>>,
+  more: readonly string[] = [],
+): Review {
+  const warnings = [...liquidations, ...more, ...(review.warnings ?? [])];
+
+  return { ...review, names: { ...names, ...review.names }, ...(warnings.length > 0 && { warnings }) };
+}

@@ -1,0 +1,53 @@
+import type { PageInput } from "../listener.ts";
+import type { ProposingDeps } from "./daos.ts";
+
+/** Adds what members need to propose, to delegate, and to read a vote's record. Their code is loaded on the first visit. */
+export function addProposing(page: PageInput, deps: ProposingDeps): PageInput {
+  if (deps.config.proposals === undefined) return page;
+
+  const stop = new AbortController();
+  let opening: ReturnType<typeof openReaders> | undefined;
+  const open = (): ReturnType<typeof openReaders> => (opening ??= openReaders(deps, stop.signal));
+
+  const close = (): Promise<void> => {
+    stop.abort();
+    return Promise.resolve();
+  };
+
+  return {
+    ...page,
+    routes: {
+      ...page.routes,
+      "/api/state": async (query) => {
+        const state = await page.routes["/api/state"]?.(query);
+        return state == null ? null : { ...state, canPropose: true };
+      },
+      "/api/daos": async () => (await open()).readDaos(),
+      "/api/choices": async () => (await open()).readChoices(),
+      "/api/vote-record": async (query) => (await open()).readRecord(query),
+    },
+    posts: { "/api/preview": async (body) => (await open()).preview(body) },
+    background: [...(page.background ?? []), { keepUp: () => Promise.resolve(), close }],
+  };
+}
+
+async function openReaders(deps: ProposingDeps, stop: AbortSignal) {
+  const [{ VisitedDaos }, { createChoicesReader }, { createRecordReader }, { createPreviewer }] =
+    await Promise.all([
+      import("./daos.ts"),
+      import("./choices.ts"),
+      import("./vote-record.ts"),
+      import("./preview.ts"),
+    ]);
+
+  const daos = new VisitedDaos(deps, stop);
+  const readChoices = createChoicesReader(daos);
+
+  return {
+    readDaos: () => daos.describe(),
+    readChoices,
+    readRecord: createRecordReader(daos),
+    // With a reader of its own, so that previews cannot use up the requests of other visitors.
+    preview: createPreviewer(new VisitedDaos(deps, stop), readChoices),
+  };
+}

@@ -1,0 +1,222 @@
+// How the rewards and the treasury stand now, and what ends a suspension or a move.
+import { readView, readViews, silence } from "../../chain/views.ts";
+import { DAY_S, formatTokens, readRewards } from "../../drafts/funds.ts";
+import { BLANK, writeRate } from "../../drafts/lines.ts";
+import { REASON, WORD } from "../../jobs/hooks/funds/due.ts";
+import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
+import { percent } from "../../lib/words.ts";
+import type { DraftDeps } from "./draft.ts";
+import { findToken, nameScore } from "./fund-entries.ts";
+import { nameSetting } from "./rows.ts";
+import type { Tables } from "./rows.ts";
+import type { TimelineConfig } from "./sources.ts";
+import type { FundState } from "./types.ts";
+
+/** `setting` names the timeline's value whose last change is the cause. */
+export type FundReading = Omit<FundState, "cause"> & { readonly setting?: string };
+
+const countRounds = (rounds: bigint): string => (rounds === 1n ? "one round" : `${rounds} rounds in a row`);
+
+const formatDay = (time: bigint): string => new Date(1_000 * Number(time)).toISOString().slice(0, 10);
+
+async function readGate(address: Hex, tables: Tables, deps: DraftDeps): Promise<FundReading> {
+  const gate = gateAbi.at(address);
+  const [rewards, [rate, isSuspended, calmRounds, dwell, word, policy, marketId]] = await Promise.all([
+    readRewards(address, deps.at),
+    readViews(
+      [
+        gate.emission(),
+        gate.suspended(),
+        gate.calmRounds(),
+        gate.dwell(),
+        gate.word(),
+        gate.policy(),
+        gate.marketId(),
+      ],
+      deps.at,
+    ),
+  ]);
+  if (rewards === null) throw silence(gate.reward());
+
+  const { name, token, isInCharge, paidRate, endsAt } = rewards;
+  const score = await nameScore(address, marketId, deps);
+  const perDay = (perSecond: bigint): string => `${formatTokens(perSecond * DAY_S, token)} a day`;
+  const hasEnded = endsAt <= deps.head.timestamp;
+  const unscored = word === WORD.silence ? " The gate has no usable score now, and changes nothing." : "";
+  const describe = (state: string, isUnusual: boolean, ending: string): FundReading => ({
+    kind: "rewards",
+    title: `The ${name} ${state}`,
+    isUnusual,
+    ending,
+  });
+
+  if (!isInCharge)
+    return describe(
+      "do not follow the score",
+      true,
+      "The gate is not their admin. Their owner can make it that.",
+    );
+  if (paidRate !== null && hasEnded) return describe(`ended on ${formatDay(endsAt)}`, false, "");
+
+  // A staking contract pays its present period to the end, and Aave's controller may have got a rate from another admin.
+  const stillPaid =
+    paidRate === null ? !hasEnded && `until ${formatDay(endsAt)}` : paidRate > 0n && perDay(paidRate);
+  const despite = stillPaid === false ? "" : `, but are still paid (${stillPaid})`;
+
+  if (isSuspended && rate > 0n) {
+    const progress = word === WORD.calm && calmRounds > 0n ? ` So far there are ${calmRounds}.` : "";
+    const ending = `They resume at ${perDay(rate)} once ${score} is below ${percent(Number(policy.exit))} for ${countRounds(dwell)}, with no flag on the score.`;
+    return {
+      ...describe(`are suspended${despite}`, true, ending + progress + unscored),
+      setting: nameSetting(address, address, "suspended"),
+    };
+  }
+
+  if ((isSuspended ? rate : (paidRate ?? rate)) === 0n) {
+    const setting = nameSetting(address, address, "rate");
+    const former = tables.findLastPositive(setting);
+    const tokens = ((former ?? 0) * Number(DAY_S)) / 10 ** token.decimals;
+    const line = writeRate(
+      address,
+      tokens === 0 ? BLANK : tokens.toLocaleString("en-US", { maximumSignificantDigits: 6 }),
+    );
+
+    return {
+      ...describe(`are stopped${despite}`, true, "Only the DAO can resume them."),
+      setting,
+      proposal: { title: `Resume the ${name}`, lines: [line] },
+    };
+  }
+
+  if (paidRate === null && hasEnded)
+    return describe(
+      "wait for their next period",
+      true,
+      "It begins once the gate holds the rewards of a whole period.",
+    );
+
+  const ending = `They stop when ${score} reaches ${percent(Number(policy.enter))}.`;
+  return describe(`are ${perDay(paidRate ?? rate)}`, false, ending + unscored);
+}
+
+/** By ITreasuryRebalancer.Reason. */
+const STANDSTILLS = new Map<bigint, string>([
+  [REASON.halted, "Its moves are halted, and only the DAO can start them again."],
+  [REASON.dropped, "One of its vaults is no longer approved, so nothing moves."],
+  [REASON.noScore, "It has no score, so nothing moves."],
+  [REASON.oldScore, "Its score is too old, so nothing moves."],
+  [REASON.eventChanged, "Its market has another event by now, so nothing moves."],
+  [REASON.noReference, "A move is due, but a vault has not told what its shares are worth."],
+]);
+
+async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<FundReading> {
+  const { at } = deps;
+  const rebalancer = rebalancerAbi.at(address);
+  const [edge, state, { reason }, holder, asset] = await readViews(
+    [
+      rebalancer.edgeOf(edgeId),
+      rebalancer.stateOf(edgeId),
+      rebalancer.preview(edgeId),
+      rebalancer.treasury(),
+      rebalancer.asset(),
+    ],
+    at,
+  );
+  if (reason === REASON.unknown)
+    return {
+      kind: "treasury",
+      title: "An edge of the treasury is not set up",
+      isUnusual: true,
+      ending: "Nothing moves along it.",
+    };
+
+  const readHolding = async (vault: Hex) => {
+    const [shares, allowance] = await readViews(
+      [tokenAbi.at(vault).balanceOf(holder), tokenAbi.at(vault).allowance(holder, address)],
+      at,
+    );
+    const assets = await readView(tokenVaultAbi.at(vault).convertToAssets(shares), at);
+    return { shares, assets, isApproved: allowance > 0n, name: (await findToken(vault, deps)).symbol };
+  };
+  const [token, from, refuge, score] = await Promise.all([
+    findToken(asset, deps),
+    readHolding(edge.from),
+    readHolding(edge.refuge),
+    nameScore(address, edge.marketId, deps),
+  ]);
+
+  const returning = state.outstanding < refuge.shares ? state.outstanding : refuge.shares;
+  const isInRefuge = returning > 0n && (refuge.assets * returning) / refuge.shares >= edge.minMove;
+  const rule = isInRefuge
+    ? `The funds return once ${score} is below ${percent(Number(edge.exit))} for ${countRounds(edge.calmDwell)}, with no flag on the score.`
+    : `The funds move to the refuge when ${score} is ${percent(Number(edge.enter))} or more for ${countRounds(edge.dwell)}.`;
+  const standstill =
+    STANDSTILLS.get(reason) ??
+    (from.isApproved && refuge.isApproved
+      ? undefined
+      : "The treasury has not approved its shares, so nothing moves.");
+
+  return {
+    kind: "treasury",
+    title: `The treasury has ${formatTokens(from.assets, token)} in ${from.name}, and ${formatTokens(refuge.assets, token)} in the refuge ${refuge.name}`,
+    isUnusual: isInRefuge || standstill !== undefined,
+    ending: standstill ?? `${rule} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
+    ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
+    ...(reason === REASON.halted && {
+      proposal: {
+        title: `Let the score move the treasury's ${token.symbol} again`,
+        lines: [],
+        calls: JSON.stringify([{ to: address, data: rebalancer.setEdge(edge).data }]),
+      },
+    }),
+  };
+}
+
+/** One that cannot be read says so, and hides no other. */
+export function readFunds(
+  { hooks }: TimelineConfig,
+  tables: Tables,
+  deps: DraftDeps,
+): Promise<FundReading[]> {
+  const orUnread = (
+    reading: Promise<FundReading>,
+    kind: FundState["kind"],
+    subject: string,
+  ): Promise<FundReading> =>
+    reading.catch(() => ({
+      kind,
+      title: `This node could not read ${subject}`,
+      isUnusual: true,
+      ending: "",
+    }));
+
+  return Promise.all([
+    ...(hooks?.incentives ?? []).map((gate) =>
+      orUnread(readGate(gate, tables, deps), "rewards", `the incentive gate ${gate}`),
+    ),
+    ...(hooks?.treasury ?? []).flatMap(({ rebalancer, edges }) =>
+      edges.map((edgeId) =>
+        orUnread(
+          readEdge(rebalancer, edgeId, deps),
+          "treasury",
+          `an edge of the treasury's rebalancer ${rebalancer}`,
+        ),
+      ),
+    ),
+  ]);
+}
+
+/** An entry from before the block `unbrokenFrom` may be about an earlier time, so it is not named as a cause. */
+export const addCauses = (
+  readings: readonly FundReading[],
+  tables: Tables,
+  unbrokenFrom: number,
+): FundState[] =>
+  readings.map(({ setting, ...state }) => {
+    if (setting === undefined) return state;
+
+    const entry = tables.findLatestChange(setting);
+    return { ...state, cause: entry !== undefined && entry.block >= unbrokenFrom ? entry : null };
+  });

@@ -1,0 +1,128 @@
+// The gates that suspend rewards while a score is high.
+import { ZeroAddress, getAddress } from "ethers";
+import type { BaseContract } from "ethers";
+import { gateAbi } from "../../../../committee/lib/abi.ts";
+import { Abi } from "../../../../committee/lib/calls.ts";
+import { answerOf, grantOf, named } from "../../checks/listings.ts";
+import { addressOf } from "../../engine/plan.ts";
+import type { Plan, Step } from "../../engine/plan.ts";
+import { ParametersError } from "../../parameters.ts";
+import type { GateParameters } from "../../schemas/funds.ts";
+
+/** Of Aave's EmissionManager and RewardsController, and of Synthetix's StakingRewards. */
+const rewardsAbi = new Abi([
+  "function owner() view returns (address)",
+  "function getEmissionAdmin(address reward) view returns (address)",
+  "function setEmissionAdmin(address reward, address admin)",
+  "function getRewardsController() view returns (address)",
+  "function getRewardsData(address asset, address reward) view returns (uint256, uint256, uint256 updatedAt, uint256)",
+  "function rewardsDistribution() view returns (address)",
+  "function setRewardsDistribution(address distribution)",
+]);
+
+export interface PlannedGate {
+  readonly name: string;
+  /** Its name in the record. */
+  readonly id: string;
+  readonly address: string;
+  readonly marketId: string;
+  /** Gives it the say over the rewards. */
+  readonly grant: Step;
+  /** What the reviewers should know until it has that, a sentence each. */
+  readonly advice: readonly string[];
+}
+
+export interface GateContext {
+  readonly oracle: BaseContract;
+  readonly marketId: string;
+  /** Sets the rate, unless the parameters name another account. */
+  readonly dao: string;
+}
+
+/** How one kind of gate is created, and how it gets its say. */
+interface GateKind {
+  readonly contract: "AaveIncentiveGate" | "StakingRewardsGate";
+  readonly firstArguments: readonly string[];
+  readonly owner: string;
+  readonly readAdmin: () => Promise<string>;
+  readonly appoint: (gate: string) => Parameters<typeof grantOf>[2];
+  readonly advice: string;
+}
+
+async function openAaveKind(plan: Plan, key: string, terms: GateParameters): Promise<GateKind> {
+  const { emissionManager = ZeroAddress, asset = ZeroAddress, reward = ZeroAddress } = terms;
+  const manager = rewardsAbi.at(emissionManager);
+  const { ask, askAddress } = named(
+    plan,
+    emissionManager,
+    rewardsAbi,
+    `${key}.emissionManager`,
+    "EmissionManager",
+  );
+
+  const controller = await askAddress(manager.getRewardsController());
+  if ((await ask(rewardsAbi.at(controller).getRewardsData(asset, reward))).updatedAt === 0n)
+    throw new ParametersError(
+      `${key}: the RewardsController ${controller} pays no ${reward} to the holders of ${asset}. Name the aToken or debt token as "asset", and set its rewards up first.`,
+    );
+
+  return {
+    contract: "AaveIncentiveGate",
+    firstArguments: [emissionManager, asset, reward],
+    owner: await askAddress(manager.owner()),
+    readAdmin: () => askAddress(manager.getEmissionAdmin(reward)),
+    appoint: (gate) => manager.setEmissionAdmin(reward, gate),
+    advice: `The gate of ${key} becomes the only emission admin of ${reward}. To change its other emissions or their end, the EmissionManager's owner must name another admin for that call.`,
+  };
+}
+
+async function openStakingKind(plan: Plan, key: string, distributor: string): Promise<GateKind> {
+  const its = rewardsAbi.at(distributor);
+  const { askAddress } = named(plan, distributor, rewardsAbi, `${key}.distributor`, "StakingRewards");
+
+  return {
+    contract: "StakingRewardsGate",
+    firstArguments: [distributor],
+    owner: await askAddress(its.owner()),
+    readAdmin: () => askAddress(its.rewardsDistribution()),
+    appoint: (gate) => its.setRewardsDistribution(gate),
+    advice: `The gate of ${key} pays nothing until the DAO has sent it the reward tokens, and has set their rate.`,
+  };
+}
+
+/** A gate's terms are fixed, so other terms give another gate, which takes the say from the earlier one. */
+export async function planGate(
+  plan: Plan,
+  name: string,
+  terms: GateParameters,
+  { oracle, marketId, dao }: GateContext,
+): Promise<PlannedGate> {
+  const key = `incentives.${name}`;
+  const id = `${name}IncentiveGate`;
+  const kind = await (terms.distributor === undefined
+    ? openAaveKind(plan, key, terms)
+    : openStakingKind(plan, key, terms.distributor));
+
+  const policy = { enter: terms.enterBps, exit: terms.exitBps, maxScoreAge: terms.maxScoreAge };
+  const lastArguments = [terms.dao ?? dao, oracle, marketId, policy, terms.dwell];
+  const address = addressOf(plan.create(kind.contract, [...kind.firstArguments, ...lastArguments], id));
+
+  const grant = grantOf(
+    [`Let ${id} switch its rewards`, "it suspends them while the score is high, and resumes them in calm"],
+    kind.owner,
+    kind.appoint(address),
+    async () => (await kind.readAdmin()) === getAddress(address),
+  );
+
+  const admin = await kind.readAdmin();
+  const advice = admin === address ? [] : [kind.advice, ...(await warnOfEarlierGate(plan, key, admin))];
+  return { name, id, address, marketId, grant: { ...grant, needsListing: true }, advice };
+}
+
+async function warnOfEarlierGate(plan: Plan, key: string, admin: string): Promise<string[]> {
+  if ((await answerOf(plan, gateAbi.at(admin).suspended())) === null) return [];
+
+  return [
+    `The gate of ${key} takes the place of the gate ${admin}. Recall the tokens that this one holds. If it has suspended the rewards at the handover, they stay off until the DAO sets their rate at the new gate.`,
+  ];
+}

@@ -1,0 +1,99 @@
+// The sections `incentives` and `treasury` as a part of a pool's deployment, and of its later changes.
+import { ZeroAddress } from "ethers";
+import type { EventsOf } from "../../../protocols/deploy.ts";
+import { addressOf, openSteps } from "../../engine/plan.ts";
+import type { Call, Plan, Step } from "../../engine/plan.ts";
+import type { Batch } from "../../engine/timelock.ts";
+import type { CoreContracts, MarketInput } from "../pool/core.ts";
+import { planGate } from "./incentives.ts";
+import type { PlannedGate } from "./incentives.ts";
+import { planRebalancer } from "./treasury.ts";
+import type { PlannedRebalancer } from "./treasury.ts";
+
+type Input = Pick<MarketInput, "market" | "parameters" | "brake"> & {
+  /** Ids of the listed markets, by the names that `market` may have. */
+  readonly scoreIds: ReadonlyMap<string, string>;
+  /** The account that executes the DAO's votes. */
+  readonly dao: string;
+};
+
+export interface Funds {
+  readonly gates: readonly PlannedGate[];
+  readonly rebalancers: readonly PlannedRebalancer[];
+  /** The calls that take the rights of others than Breakwater's timelock. */
+  readonly grants: readonly Step[];
+  /** What that timelock does in a first deployment. */
+  readonly batches: readonly Batch[];
+  /** What it has to do on a live one, to which the contracts may be new. */
+  readonly changes: (eventsOf: EventsOf) => Promise<readonly Batch[]>;
+  readonly differences: (eventsOf: EventsOf) => Promise<readonly string[]>;
+}
+
+const CALL_GAS = 150_000;
+
+/** The names in the record of the contracts that these sections create. */
+export const FUND_CONTRACT = /(?:IncentiveGate|TreasuryRebalancer)$/;
+
+function toBatches(calls: readonly Call[]): Batch[] {
+  const title = "Set up the incentive gates and the treasury";
+
+  return calls.length === 0 ? [] : [{ kind: "policy", title, calls, gas: CALL_GAS * calls.length }];
+}
+
+const toCall = ({ to, data }: Step): Call => ({ to, data });
+
+/** Null where the parameters have neither section. A gate copies its market's event, so this comes after the listing. */
+export async function planFunds(
+  plan: Plan,
+  { oracle, timelock }: Pick<CoreContracts, "oracle" | "timelock">,
+  { market, parameters, brake = ZeroAddress, scoreIds, dao }: Input,
+): Promise<Funds | null> {
+  const gates: PlannedGate[] = [];
+  for (const [name, terms] of Object.entries(parameters.incentives ?? {}))
+    gates.push(
+      await planGate(plan, name, terms, { oracle, dao, marketId: scoreIds.get(terms.market) ?? "" }),
+    );
+
+  const rebalancers: PlannedRebalancer[] = [];
+  for (const [symbol, terms] of Object.entries(parameters.treasury ?? {})) {
+    const token = market.tokens[symbol] ?? "";
+    const { decimals = 0 } = parameters.reserves[symbol] ?? {};
+
+    rebalancers.push(
+      await planRebalancer(plan, symbol, terms, { oracle, timelock, token, decimals, brake, dao, scoreIds }),
+    );
+  }
+  if (gates.length + rebalancers.length === 0) return null;
+
+  const grants = [...gates.map(({ grant }) => grant), ...rebalancers.flatMap((one) => one.grants)];
+  const ofTimelock = grants.filter(({ by }) => by === addressOf(timelock));
+
+  const listMends = async ({ address, setup, compare }: PlannedRebalancer, eventsOf: EventsOf) =>
+    (await plan.provider.getCode(address)) === "0x"
+      ? setup
+      : (await compare(eventsOf)).flatMap(({ call }) => call ?? []);
+
+  return {
+    gates,
+    rebalancers,
+    grants: grants.filter((grant) => !ofTimelock.includes(grant)),
+    batches: toBatches([...rebalancers.flatMap(({ setup }) => setup), ...ofTimelock.map(toCall)]),
+
+    async changes(eventsOf) {
+      const mends = await Promise.all(rebalancers.map((one) => listMends(one, eventsOf)));
+
+      return toBatches([...mends.flat(), ...(await openSteps(ofTimelock)).map(toCall)]);
+    },
+
+    async differences(eventsOf) {
+      const ofRebalancers = rebalancers.map(async ({ address, symbol, compare }) =>
+        (await plan.provider.getCode(address)) === "0x"
+          ? [`treasury.${symbol}: its rebalancer is not deployed`]
+          : (await compare(eventsOf)).map(({ difference }) => `treasury.${symbol}: ${difference}`),
+      );
+      const ofGrants = (await openSteps(grants)).map(({ title }) => `"${title}" is not done`);
+
+      return [...(await Promise.all(ofRebalancers)).flat(), ...ofGrants];
+    },
+  };
+}

@@ -1,0 +1,197 @@
+// The rebalancers that move a treasury's funds between vaults.
+import { AbiCoder, MaxUint256, dataSlice, getAddress, keccak256 } from "ethers";
+import type { BaseContract } from "ethers";
+import { tokenAbi, tokenVaultAbi } from "../../../../committee/lib/token.ts";
+import type { TreasuryRebalancer } from "../../../../types/ethers-contracts/index.ts";
+import type { EventsOf } from "../../../protocols/deploy.ts";
+import { differencesOf } from "../../checks/differences.ts";
+import { answerOf, grantOf, named } from "../../checks/listings.ts";
+import { addressOf, callOf } from "../../engine/plan.ts";
+import type { Call, Plan, Step } from "../../engine/plan.ts";
+import { ParametersError } from "../../parameters.ts";
+import type { MarketParameters } from "../../parameters.ts";
+import type { EdgeParameters } from "../../schemas/funds.ts";
+
+export interface PlannedRebalancer {
+  /** Its name in the record. */
+  readonly id: string;
+  readonly symbol: string;
+  readonly address: string;
+  readonly edgeIds: readonly string[];
+  /** The holder's approvals of its shares. */
+  readonly grants: readonly Step[];
+  /** What the timelock has to call on a new contract. */
+  readonly setup: readonly Call[];
+  readonly compare: (eventsOf: EventsOf) => Promise<readonly Mismatch[]>;
+}
+
+/** How the contract differs from the file, and the timelock's call that mends it, if one can. */
+interface Mismatch {
+  readonly difference: string;
+  readonly call?: Call;
+}
+
+export interface TreasuryContext extends Readonly<Record<"oracle" | "timelock", BaseContract>> {
+  readonly token: string;
+  readonly decimals: number;
+  readonly brake: string;
+  /** Holds the shares, unless the parameters name another account. */
+  readonly dao: string;
+  readonly scoreIds: ReadonlyMap<string, string>;
+}
+
+type Terms = NonNullable<MarketParameters["treasury"]>[string];
+type Edge = ReturnType<typeof toEdge>;
+
+const EDGE_SET =
+  "EdgeSet(bytes32,(address,address,bytes32,uint16,uint16,uint8,uint8,uint8,uint16,uint32,uint32,uint128,uint128))";
+
+const toUnits = (tokens: number, decimals: number): bigint => BigInt(tokens) * 10n ** BigInt(decimals);
+
+function toEdge(terms: EdgeParameters, { decimals, scoreIds }: TreasuryContext) {
+  const { from, refuge, dwell, calmDwell, minContributors, maxScoreAge, referenceAge } = terms;
+
+  return {
+    from,
+    refuge,
+    marketId: scoreIds.get(terms.market) ?? "",
+    enter: terms.enterBps,
+    exit: terms.exitBps,
+    dwell,
+    calmDwell,
+    minContributors,
+    maxLoss: terms.maxLossBps,
+    maxScoreAge,
+    referenceAge,
+    dailyCap: toUnits(terms.dailyCapTokens, decimals),
+    minMove: toUnits(terms.minMoveTokens, decimals),
+  };
+}
+
+const identifyEdge = ({ from, refuge, marketId }: Edge): string =>
+  keccak256(AbiCoder.defaultAbiCoder().encode(["address", "address", "bytes32"], [from, refuge, marketId]));
+
+const listVaults = (edges: readonly Edge[]): string[] => [
+  ...new Set(edges.flatMap(({ from, refuge }) => [from, refuge])),
+];
+
+async function requireVaultOf(plan: Plan, vault: string, symbol: string, token: string): Promise<void> {
+  const key = `A vault of treasury.${symbol}`;
+  const held = await named(plan, vault, tokenVaultAbi, key, "ERC-4626 vault").askAddress(
+    tokenVaultAbi.at(vault).asset(),
+  );
+
+  if (held !== getAddress(token))
+    throw new ParametersError(
+      `${key} (${vault}) holds ${held}, and not ${symbol}: name a vault of ${symbol}.`,
+    );
+}
+
+/** A holder may approve less than all there is, so the approval stands as long as it covers the present shares. */
+function planApproval(plan: Plan, vault: string, holder: string, spender: string, id: string): Step {
+  const shares = tokenAbi.at(vault);
+  const isApproved = async (): Promise<boolean> => {
+    const allowance = (await answerOf(plan, shares.allowance(holder, spender))) ?? 0n;
+    const balance = await answerOf(plan, shares.balanceOf(holder));
+
+    return allowance > 0n && balance !== null && allowance >= balance;
+  };
+
+  const reason = "it moves them between the approved vaults, and can give them to nobody else";
+  const title = `Let ${id} move the treasury's shares of ${vault}`;
+  return grantOf([title, reason], holder, shares.approve(spender, MaxUint256), isApproved);
+}
+
+export async function planRebalancer(
+  plan: Plan,
+  symbol: string,
+  terms: Terms,
+  context: TreasuryContext,
+): Promise<PlannedRebalancer> {
+  const { oracle, timelock, token, brake } = context;
+  const id = `${symbol}TreasuryRebalancer`;
+  const holder = terms.holder ?? context.dao;
+  const totalCap = toUnits(terms.dailyCapTokens, context.decimals);
+  const edges = terms.edges.map((edge) => toEdge(edge, context));
+  const vaults = listVaults(edges);
+
+  for (const vault of vaults) await requireVaultOf(plan, vault, symbol, token);
+
+  const contract = plan.create("TreasuryRebalancer", [oracle, holder, token, totalCap, timelock, brake], id);
+  const address = addressOf(contract);
+
+  return {
+    id,
+    symbol,
+    address,
+    edgeIds: edges.map(identifyEdge),
+    grants: vaults.map((vault) => planApproval(plan, vault, holder, address, id)),
+    setup: [
+      ...vaults.map((vault) => callOf(contract, "approveVault", [vault])),
+      ...edges.map((edge) => callOf(contract, "setEdge", [edge])),
+    ],
+    compare: async (eventsOf) => [
+      ...differencesOf(holder, await contract.treasury(), "holder").map((difference) => ({ difference })),
+      ...differencesOf(totalCap, (await contract.totalCap()).dailyCap, "dailyCap").map((difference) => ({
+        difference,
+        call: callOf(contract, "setTotalCap", [totalCap]),
+      })),
+      ...(await compareVaults(contract, vaults, eventsOf)),
+      ...(await compareEdges(contract, edges, eventsOf)),
+    ],
+  };
+}
+
+async function compareVaults(
+  contract: TreasuryRebalancer,
+  reviewed: readonly string[],
+  eventsOf: EventsOf,
+): Promise<Mismatch[]> {
+  const logs = await eventsOf(addressOf(contract), "VaultApproved(address)");
+  const onceApproved = logs.map(({ topics }) => getAddress(dataSlice(topics[1] ?? "", 12)));
+  const mismatches: Mismatch[] = [];
+
+  for (const vault of new Set([...reviewed, ...onceApproved])) {
+    const isApproved = await contract.isApproved(vault);
+    if (isApproved === reviewed.includes(vault)) continue;
+
+    mismatches.push({
+      difference: `the vault ${vault} is ${isApproved ? "approved, and the file lacks it" : "not approved"}`,
+      call: callOf(contract, isApproved ? "dropVault" : "approveVault", [vault]),
+    });
+  }
+  return mismatches;
+}
+
+/** An edge keeps the hash of its market's event, and `preview` is the only view that shows it. Of ITreasuryRebalancer.Reason. */
+const EVENT_CHANGED = 7n;
+
+async function compareEdges(
+  contract: TreasuryRebalancer,
+  reviewed: readonly Edge[],
+  eventsOf: EventsOf,
+): Promise<Mismatch[]> {
+  const mismatches: Mismatch[] = [];
+
+  for (const [place, edge] of reviewed.entries()) {
+    const id = identifyEdge(edge);
+    const key = `edges.${place}`;
+    const differences = !(await contract.stateOf(id)).enabled
+      ? [`${key} is not set, or halted`]
+      : (await contract.preview(id)).reason === EVENT_CHANGED
+        ? [`${key} follows an event that its market no longer has`]
+        : differencesOf(edge, await contract.edgeOf(id), key);
+
+    if (differences.length > 0)
+      mismatches.push({ difference: differences.join(", "), call: callOf(contract, "setEdge", [edge]) });
+  }
+
+  const logs = await eventsOf(addressOf(contract), EDGE_SET);
+  for (const id of new Set(logs.map(({ topics }) => topics[1] ?? ""))) {
+    if (reviewed.map(identifyEdge).includes(id) || !(await contract.stateOf(id)).enabled) continue;
+
+    const difference = `the edge ${id} moves funds, and the file lacks it`;
+    mismatches.push({ difference, call: callOf(contract, "haltEdge", [id]) });
+  }
+  return mismatches;
+}

@@ -1,0 +1,97 @@
+import { expect } from "chai";
+import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
+import type { DraftForm } from "../../../../committee/page/propose/types.ts";
+import { DAO_KINDS, deployExistingDao } from "../../../fixtures/anExistingDao.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { aProposingPage } from "./aProposingPage.ts";
+import type { ProposingPage } from "./aProposingPage.ts";
+
+const PAYEE = `0x${"a1".repeat(20)}`;
+const CALLS = JSON.stringify([{ to: PAYEE, data: "0x" }]);
+
+describe("The previews of a node", function () {
+  this.timeout(120_000);
+  let connection: NetworkConnection;
+  let page: ProposingPage;
+  let requests = 0;
+
+  before(async () => {
+    connection = await network.create();
+    const dao = await deployExistingDao(connection, DAO_KINDS[3]!);
+    const provider = {
+      request: (...request: Parameters<typeof connection.provider.request>) => {
+        requests += 1;
+        return connection.provider.request(...request);
+      },
+    };
+
+    page = await aProposingPage(connection, await dao.governor.getAddress(), {
+      openSlowRpc: () => hardhatRpc(provider as typeof connection.provider),
+    });
+  });
+
+  beforeEach(() => page.wait(3_600_000));
+  after(() => page.close());
+
+  const FAULTS: readonly (readonly [Partial<DraftForm>, string])[] = [
+    [{ title: " ", calls: CALLS }, "The draft's title is empty"],
+    [{}, "The draft asks for no change"],
+    [
+      { text: "One\nTwo", lines: [`pay 1 ETH to ${PAYEE}`, "WETH to the moon"] },
+      'Change 2, "WETH to the moon", is not understood',
+    ],
+    [{ lines: ["WETH's LTV to … %"] }, "Change 1 lacks a value"],
+    [{ lines: ["> One\nfreeze WETH"] }, "must be one line"],
+    [{ lines: Array<string>(41).fill("freeze WETH") }, "split the proposal"],
+    [{ calls: "[{" }, "The file of calls"],
+    [{ calls: CALLS, account: "me" }, "account must be an address"],
+    [{ calls: CALLS, governor: PAYEE }, "does not follow that governor"],
+  ];
+
+  it("refuse a faulty draft with its place, before they ask the chain", async () => {
+    const before = requests;
+
+    for (const [form, sentence] of FAULTS) {
+      const answer = await page.post(page.toBody(form));
+      expect(
+        [answer.status, ((await answer.json()) as { error: string }).error.includes(sentence)],
+        sentence,
+      ).to.deep.equal([400, true]);
+    }
+    expect([(await page.post("{")).status, requests]).to.deep.equal([400, before]);
+  });
+
+  it("take no change from the text", async () => {
+    const { vote } = await page.preview({
+      text: `pay 1 ETH to ${PAYEE}\rpay 2 ETH to ${PAYEE}`,
+      calls: CALLS,
+    });
+
+    expect(vote.calls).to.have.length(1);
+  });
+
+  it("refuse more than 64 KB", async () => {
+    expect((await page.post(page.toBody({ calls: CALLS, text: "a".repeat(60_000) }))).status).to.equal(200);
+    expect((await page.post(page.toBody({ calls: CALLS, text: "a".repeat(66_000) }))).status).to.equal(413);
+  });
+
+  it("run one at a time, ten after a pause, and then one in five seconds", async () => {
+    const ask = async (): Promise<number> => (await page.post(page.toBody({ calls: CALLS }))).status;
+    expect((await Promise.all([ask(), ask(), ask()])).toSorted()).to.deep.equal([200, 429, 429]);
+
+    const statuses: number[] = [];
+    for (let i = 0; i < 10; i++) statuses.push(await ask());
+    expect(statuses).to.deep.equal([...Array<number>(9).fill(200), 429]);
+
+    page.wait(5_000);
+    expect([await ask(), await ask()]).to.deep.equal([200, 429]);
+  });
+
+  it("read the chain only through the visitors' slow reader, in fewer than 150 requests", async () => {
+    const before = requests;
+    await page.preview({ calls: CALLS, account: PAYEE });
+
+    expect(requests - before).to.be.within(10, 150);
+  });
+});

@@ -1,0 +1,168 @@
+import { rmSync } from "node:fs";
+import { expect } from "chai";
+import { Interface, Wallet, parseUnits } from "ethers";
+import { network } from "hardhat";
+import type { NetworkConnection } from "hardhat/types/network";
+import { serveRpc } from "../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../scripts/local-chain/rpc.ts";
+import { KEYS, aTrial } from "../fixtures/aTrial.ts";
+import { GREEN } from "../fixtures/anExample.ts";
+import { DAY, deployAaveIncentives } from "../fixtures/deployIncentives.ts";
+
+const LEVELS = { market: "WETH", enterBps: 20_00, exitBps: 10_00, dwell: 2, maxScoreAge: 7_200 };
+const CONTROLLER = new Interface(["function createPayload((address,bool,uint8,uint256,string,bytes)[])"]);
+
+interface DeploymentRecord {
+  readonly contracts: Record<string, { readonly address: string }>;
+  readonly incentives?: readonly string[];
+  readonly treasury?: readonly { readonly rebalancer: string; readonly edges: readonly string[] }[];
+}
+
+describe("npx breakwater deploy with incentives and a treasury", function () {
+  this.timeout(900_000);
+  let connection: NetworkConnection;
+  let server: RpcServer;
+  let trial: Awaited<ReturnType<typeof aTrial>>;
+  let funds: Awaited<ReturnType<typeof createFunds>>;
+
+  /** The DAO owns both kinds of rewards, and holds shares of one vault. */
+  async function createFunds() {
+    const { ethers } = connection;
+    const dao = new Wallet(KEYS.dao, ethers.provider);
+    const { manager, asset, reward } = await deployAaveIncentives(connection);
+    const distributor = await ethers.deployContract("StakingDistributor", [asset, reward, 7 * DAY], dao);
+    await manager.setEmissionAdmin(reward, dao);
+    await manager.transferOwnership(dao);
+
+    const usdc = await ethers.getContractAt("DemoToken", trial.reviewed.reserves["USDC"]!.token);
+    const from = await ethers.deployContract("DemoVault", [usdc, "Normal", "N"]);
+    const refuge = await ethers.deployContract("DemoVault", [usdc, "Refuge", "R"]);
+    await usdc.mint((await ethers.getSigners())[0]!, parseUnits("1000", 6));
+    await usdc.approve(from, parseUnits("1000", 6));
+    await from.deposit(parseUnits("1000", 6), dao);
+
+    const limits = {
+      calmDwell: 3,
+      minContributors: 3,
+      maxLossBps: 10,
+      referenceAge: 600,
+      dailyCapTokens: 500,
+      minMoveTokens: 1,
+    };
+    const edge = { from: from.target, refuge: refuge.target, ...LEVELS, ...limits };
+    const sections = {
+      incentives: {
+        Supply: { emissionManager: manager.target, asset: asset.target, reward: reward.target, ...LEVELS },
+        Staking: { distributor: distributor.target, ...LEVELS },
+      },
+      treasury: { USDC: { dailyCapTokens: 800, edges: [edge] } },
+    };
+
+    return { dao, manager, reward, distributor, from, edge, sections };
+  }
+
+  const readRecord = (): DeploymentRecord =>
+    trial.read("deployments/trial/deployment.json") as DeploymentRecord;
+  const write = (sections: object): void => {
+    trial.edit((file) => Object.assign(file, sections));
+  };
+
+  /** The deployer does its part, the DAO sends the calls that were written for it, the delay passes, and anybody executes. */
+  async function carryOut(): Promise<string> {
+    const said = await trial.deploy("deployer");
+    const { aave } = trial.read("deployments/trial/proposal/calls.json") as {
+      aave: { createPayload: string };
+    };
+    const [actions] = CONTROLLER.decodeFunctionData("createPayload", aave.createPayload) as unknown as [
+      string[][],
+    ];
+    for (const [to, , , , , data] of actions) await funds.dao.sendTransaction({ to: to!, data: data! });
+
+    await trial.deploy("deployer");
+    await connection.networkHelpers.time.increase(3 * DAY);
+    await trial.deploy("deployer");
+    return said;
+  }
+
+  before(async () => {
+    connection = await network.create();
+    server = await serveRpc(connection.provider, 0);
+    trial = await aTrial(`http://127.0.0.1:${server.port}`);
+    funds = await createFunds();
+    await carryOut();
+  });
+
+  after(async () => {
+    await server.close();
+    rmSync(trial.folder, { recursive: true });
+  });
+
+  it("refuses terms that could never act, and a vault of another token, each with its key", async () => {
+    const refuse = async (changes: object): Promise<string> => {
+      write({ treasury: { USDC: { dailyCapTokens: 800, edges: [{ ...funds.edge, ...changes }] } } });
+      return trial.deploy("deployer").then(() => "It was accepted.", String);
+    };
+
+    expect(await refuse({ market: "DOGE" })).to.contain("treasury.USDC.edges.0.market (DOGE)");
+    expect(await refuse({ referenceAge: 3_000 })).to.contain("treasury.USDC.edges.0.referenceAge (3000)");
+    expect(await refuse({ refuge: funds.reward.target })).to.contain("A vault of treasury.USDC");
+  });
+
+  it("adds both to a live deployment, with the bill and the record that `config` reads", async () => {
+    const { manager, reward, distributor, from, dao, sections } = funds;
+    expect(readRecord()).to.not.have.property("incentives");
+    write(sections);
+    expect(await trial.check().catch(String)).to.not.match(GREEN);
+
+    expect(await carryOut()).to.contain("Incentive gates and the treasury cost nothing in a calm month");
+    expect(await trial.check()).to.match(GREEN);
+
+    const { incentives, treasury } = readRecord();
+    const { rebalancer, edges } = treasury![0]!;
+    const contract = await connection.ethers.getContractAt("TreasuryRebalancer", rebalancer);
+    expect([await manager.getEmissionAdmin(reward), await distributor.rewardsDistribution()]).to.deep.equal(
+      incentives,
+    );
+    expect([(await contract.stateOf(edges[0]!)).enabled, await contract.treasury()]).to.deep.equal([
+      true,
+      dao.address,
+    ]);
+    expect(await from.allowance(dao, rebalancer)).to.be.above(0n);
+  });
+
+  it("is not green while a gate has lost its say, or the treasury has taken its approval back", async () => {
+    const { manager, reward, from, dao } = funds;
+    await manager.connect(dao).setEmissionAdmin(reward, dao);
+    await from.connect(dao).approve(readRecord().treasury![0]!.rebalancer, 0);
+
+    expect(await trial.check().then(() => "", String))
+      .to.contain("switch its rewards")
+      .and.to.contain("move the treasury's shares");
+
+    await carryOut();
+    expect(await trial.check()).to.match(GREEN);
+  });
+
+  it("changes an edge through the timelock", async () => {
+    write({ treasury: { USDC: { dailyCapTokens: 800, edges: [{ ...funds.edge, enterBps: 30_00 }] } } });
+    expect(await trial.check().then(() => "", String)).to.contain("treasury.USDC: edges.0.enter");
+
+    await carryOut();
+    expect(await trial.check()).to.match(GREEN);
+  });
+
+  it("creates a feed for the pool's score only where the file asks for it", async () => {
+    const listFeeds = (): string[] =>
+      Object.keys(readRecord().contracts).filter((id) => id.endsWith("ScoreFeed"));
+    const before = listFeeds();
+
+    write({ pool: { lossBps: 10, allCollateral: true, guardian: trial.reviewed.guardian["WETH"] } });
+    await carryOut();
+    expect(listFeeds()).to.deep.equal(before);
+
+    write({ allScoreFeeds: true });
+    await trial.deploy("deployer");
+    expect(listFeeds()).to.include.members([...before, "PoolLossScoreFeed"]);
+    expect(await trial.check()).to.match(GREEN);
+  });
+});

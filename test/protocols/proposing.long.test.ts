@@ -1,0 +1,152 @@
+import { expect } from "chai";
+import { Interface } from "ethers";
+import type { PinnedRpc } from "../../committee/chain/rpc.ts";
+import { callsFor } from "../../committee/drafts/calls.ts";
+import { isCap, writeTerm } from "../../committee/drafts/lines.ts";
+import { openPool } from "../../committee/drafts/pool-calls.ts";
+import { parseWishes } from "../../committee/drafts/wishes.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import type { SuggestedProposal } from "../../committee/page/timeline/types.ts";
+import type { Term } from "../../committee/pool/changes.ts";
+import { PROTOCOLS, PROTOCOL_NAMES } from "../../committee/pool/protocols.ts";
+import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
+import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimelineReader.ts";
+import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
+import { RUNG } from "../fixtures/deployHooks.ts";
+import { pinHead, readAlertsLifting, sendLines } from "./owner.ts";
+import { describeRows } from "./suite.ts";
+import type { GuardedPool } from "./suite.ts";
+
+const SUBMIT = new Interface(["function submit(bytes data)"]);
+
+const pin = async (guarded: GuardedPool): Promise<PinnedRpc> => (await pinHead(guarded)) as PinnedRpc;
+
+const open = async (guarded: GuardedPool) =>
+  openPool(
+    lowerHex(guarded.pool.address),
+    guarded.markets.map(({ subject }) => subject),
+    await pin(guarded),
+  );
+
+/** The owner makes the calls that `propose` and the form make of these lines. */
+async function enact(guarded: GuardedPool, lines: readonly string[]) {
+  const { pool, markets } = guarded;
+  const { wishes } = parseWishes(lines.join("\n"), (number) => `Line ${number}`, "The text");
+  const { configurator } = pool.world as { readonly configurator?: { readonly target: string } };
+  const plan = await callsFor(wishes, lowerHex(pool.address), undefined, await pin(guarded), {
+    assets: markets.map(({ subject }) => subject),
+    configurators: configurator === undefined ? [] : [lowerHex(configurator.target)],
+  });
+
+  for (const { target, calldata } of plan.actions)
+    await pool.owner.sendTransaction({ to: target, data: calldata });
+  return plan;
+}
+
+/** Resolves with what gives the proposal behind the button "Propose to reopen" of a collateral; undefined without one. */
+async function followTimeline(guarded: GuardedPool) {
+  const { connection, pool, markets, guardian } = guarded;
+  const { protocol, address } = await open(guarded);
+  const [config] = aPoolConfig(
+    pool.address,
+    PROTOCOL_NAMES.find((name) => PROTOCOLS[name] === protocol),
+  );
+  const assets = Object.fromEntries(markets.map(({ subject }) => [subject, {}]));
+  const timeline = await aTimelineReader(
+    connection,
+    { pools: [{ ...config!, assets }], hooks: { guardian: lowerHex(await guardian.getAddress()) } },
+    { listMarkets: () => markets },
+  );
+
+  return async (place: number): Promise<SuggestedProposal | undefined> => {
+    const { restrictions } = await timeline.read();
+    const own = restrictions!.filter(({ asset }) => [markets[place]!.subject, address].includes(asset));
+
+    return (own.find(({ kind }) => kind === "frozen") ?? own[0])?.ending.proposal;
+  };
+}
+
+/** Does what the warning leaves to others once the vault's timelock has passed. */
+async function finishRaise(
+  guarded: GuardedPool,
+  actions: readonly ProposalAction[],
+  ofAlert: readonly string[],
+): Promise<void> {
+  await guarded.connection.networkHelpers.time.increase(VAULT_TIMELOCK);
+
+  for (const { target, calldata } of actions) {
+    const [submitted] = (SUBMIT.parseTransaction({ data: calldata })?.args ?? []) as string[];
+    if (submitted !== undefined) await guarded.pool.owner.sendTransaction({ to: target, data: submitted });
+  }
+  await sendLines(
+    guarded,
+    0,
+    ofAlert.filter((line) => !line.startsWith("submitCap") && !line.includes("collateralToken")),
+  );
+}
+
+describeRows("A proposal's lines work on every protocol", (openRow, name) => {
+  // It has no settings that a line could know.
+  if (name === "basic") return;
+  const isVault = name === "metaMorpho" || name === "vaultV2";
+
+  it("changes every term that the form offers, and no other", async () => {
+    const guarded = await openRow();
+    const { protocol, address } = await open(guarded);
+    const place = { pool: address, asset: guarded.markets[1]!.subject };
+    const read = async () => protocol.changes!.readTerms(place, await pin(guarded));
+
+    let terms = await read();
+    expect(Object.keys(terms)).to.not.deep.equal([]);
+
+    for (const [term, now] of Object.entries(terms) as [Term, number][]) {
+      const value = isCap(term)
+        ? Math.floor(Math.min(now || Infinity, 20_000) / 2)
+        : now === 0
+          ? 1_00
+          : now - 1_00;
+      await enact(guarded, [writeTerm(place.asset, term, String(isCap(term) ? value : value / 100))]);
+
+      terms = { ...terms, [term]: value };
+      expect(await read(), term).to.deep.equal(terms);
+    }
+  });
+
+  it('gets every setting back with "Propose to reopen"', async () => {
+    const guarded = await openRow();
+    const suggest = await followTimeline(guarded);
+    const before = await guarded.pool.readSettings();
+    const { address } = await open(guarded);
+    const asset = guarded.markets[0]!.subject;
+
+    const others = await readAlertsLifting(guarded, 0);
+
+    await guarded.order(RUNG.freeze);
+    const { lines } = (await suggest(0))!;
+    const { reopened, warnings, actions } = await enact(guarded, lines);
+
+    expect(reopened.map((one) => one.asset)).to.include.oneOf([asset, address]);
+    if (isVault) {
+      expect(warnings.join()).to.contain("waits in the vault's own timelock");
+      await finishRaise(guarded, actions, others);
+    }
+    expect(await guarded.pool.readSettings(), lines.join("; ")).to.deep.equal(before);
+  });
+
+  // On today's Compound v3, all collaterals share one switch, which the proposal names as the pool's.
+  if (!isVault && name !== "comet")
+    it("leaves the freeze of another asset whole, and lifts the rest with that one", async () => {
+      const guarded = await openRow();
+      const suggest = await followTimeline(guarded);
+      const before = await guarded.pool.readSettings();
+      await guarded.order(RUNG.freeze, 0);
+      await guarded.order(RUNG.freeze, 1);
+
+      await enact(guarded, (await suggest(0))!.lines);
+      expect(await guarded.readRung(0)).to.be.below(RUNG.freeze);
+      expect(await guarded.readRung(1)).to.equal(RUNG.freeze);
+
+      await enact(guarded, (await suggest(1))!.lines);
+      expect(await guarded.pool.readSettings()).to.deep.equal(before);
+    });
+});
