@@ -33,8 +33,8 @@ const NATIVE_DECIMALS = 18;
 
 /** An address in mixed case must have its checksum, which finds most slips. */
 function readAddress(written: string, place: string): Hex {
-  if (written.startsWith("0x") && (isAddress(written) as boolean) && written !== ZeroAddress)
-    return lowerHex(written);
+  const isValid: boolean = written.startsWith("0x") && isAddress(written);
+  if (isValid && written !== ZeroAddress) return lowerHex(written);
 
   throw new ReviewError(
     `${place} has "${printable(written)}", which is no address, or has a wrong checksum: copy it again.`,

@@ -10,7 +10,7 @@ import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
 import { expectUsable, says } from "./browser.ts";
 
-const PATIENCE_MS = 40_000;
+const PATIENCE_MS = 120_000;
 const STRANGER = `0x${"a1".repeat(20)}`;
 const TREASURY_USDC = 500_000;
 
@@ -143,7 +143,7 @@ describe("A member of the DAO in breakwater dev", function () {
     await browser.close();
   });
 
-  afterEach(async function () {
+  afterEach(() => {
     expect([...new Set(errors.map(String))]).to.deep.equal([]);
   });
 

@@ -51,7 +51,7 @@ async function followTimeline(guarded: GuardedPool) {
     pool.address,
     PROTOCOL_NAMES.find((name) => PROTOCOLS[name] === protocol),
   );
-  const assets = Object.fromEntries(markets.map(({ subject }) => [subject, {}]));
+  const assets = Object.fromEntries(markets.map(({ subject }) => [subject, { depthUsd: 0, soldIn: [] }]));
   const timeline = await aTimelineReader(
     connection,
     { pools: [{ ...config!, assets }], hooks: { guardian: lowerHex(await guardian.getAddress()) } },
@@ -76,7 +76,7 @@ async function finishRaise(
 
   for (const { target, calldata } of actions) {
     const [submitted] = (SUBMIT.parseTransaction({ data: calldata })?.args ?? []) as string[];
-    if (submitted !== undefined) await guarded.pool.owner.sendTransaction({ to: target, data: submitted });
+    if (submitted !== undefined) await guarded.pool.owner.sendTransaction({ to: target!, data: submitted });
   }
   await sendLines(
     guarded,

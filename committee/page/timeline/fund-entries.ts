@@ -1,5 +1,6 @@
 // What the incentive gates and the treasury's rebalancers did.
 import { ALL_COLLATERAL } from "../../chain/roster.ts";
+import { pastBlock } from "../../chain/rounds.ts";
 import { readOptionalView } from "../../chain/views.ts";
 import { DAY_S, formatTokens, readRewards, readToken } from "../../drafts/funds.ts";
 import type { Token } from "../../drafts/funds.ts";
@@ -32,6 +33,20 @@ export async function nameScore(
 export const findToken = (address: Hex, { lookups, at }: DraftDeps): Promise<Token> =>
   lookups.keep(`token ${address}`, () => readToken(address, at));
 
+/** No event has the rate with which a gate was created. Null where the endpoint no longer has that block's state. */
+async function readRateBefore(
+  { address, log }: DecodedEvent,
+  { rpc, at }: DraftDeps,
+): Promise<bigint | null> {
+  try {
+    const { hash } = await pastBlock(rpc, BigInt(log.blockNumber) - 1n, at.signal);
+    return await readOptionalView(gateAbi.at(address).emission(), { ...at, blockHash: hash });
+  } catch {
+    at.signal.throwIfAborted();
+    return null;
+  }
+}
+
 export async function draftRewardsEntry(
   event: DecodedEvent,
   author: Author,
@@ -47,11 +62,14 @@ export async function draftRewardsEntry(
   const base = { logIndex: Number(log.logIndex), kind: "rewards", pool: null, assets: [] } as const;
 
   if (name === "EmissionSet") {
+    const former = rate === 0n ? await readRateBefore(event, deps) : null;
+    const change = { ...(former !== null && { from: Number(former) }), to: Number(rate) };
+
     return {
       ...base,
       ...author,
       action: rate === 0n ? `Stopped the ${rewards.name}.` : `Set the ${rewards.name} to ${perDay}.`,
-      values: [{ setting: nameSetting(address, address, "rate"), to: Number(rate) }],
+      values: [{ setting: nameSetting(address, address, "rate"), ...change }],
     };
   }
 

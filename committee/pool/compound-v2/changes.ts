@@ -110,7 +110,8 @@ async function planRatios(
 ): Promise<AssetPlan> {
   const ltv = wishes.find(({ parameter }) => parameter === "ltv");
   const threshold = wishes.find(({ parameter }) => parameter === "threshold");
-  const line = ltv ?? (threshold as Wish);
+  const line = ltv ?? threshold;
+  if (line === undefined) return { steps: [], expected: [], tightenings: [] };
 
   if (venus === null) {
     const view = comptrollerAbi.at(pool).markets(market.address);

@@ -54,7 +54,8 @@ export const planOnMarket = async <A extends Adapters>(
   }
   const others = parameters.allScoreFeeds === true ? { pools, forecasts } : { pools: [], forecasts: [] };
   const feeds = planScoreFeeds(plan, core, { markets, ...others });
-  const dao = canceller?.timelock ?? addressOf(timelock);
+  const executor = canceller?.timelock ?? (governance === null ? input.proposers?.[0] : undefined);
+  const dao = executor ?? addressOf(timelock);
   const funds = await planFunds(plan, core, { ...input, scoreIds, dao });
   const guarded = [...markets, ...forecasts.filter(({ guardian }) => guardian !== null)];
   const policies = [

@@ -29,6 +29,11 @@ const PROTOCOL: Keys = {
   "modelFeeds.BTC":
     "The feed of bitcoin in USD, which every model reads. It is needed where no reserve WBTC has one, on a chain whose feeds Breakwater does not know.",
   "modelFeeds.ETH": "The same for ether, and a reserve WETH.",
+  allScoreFeeds: {
+    meaning:
+      "Whether the scores of `pool`, `pegs` and `liquidity` get a Chainlink-style `ScoreFeed` too. A collateral's score always has one.",
+    fallback: "`false`",
+  },
   notes: "Free text for reviewers, which no command reads.",
 };
 

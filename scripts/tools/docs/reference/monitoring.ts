@@ -44,14 +44,22 @@ const PUBLIC_ROUTES: Routes = {
   "/api/check?market=ID": `The newest report on a market or a proposal, with the inputs that the node read before it signed. ${linkTypes("check-types.ts")}`,
   "/api/grounds?market=ID&round=N": `The inputs of one of the node's last 1,000 rounds. For a proposal, the node keeps only the round that is on chain and the last three. ${linkTypes("check-types.ts")}`,
   "/api/loan?address=ADDRESS": `The loans of an address, with their protection, their history, and what its wallet could repay or add. ${linkTypes("borrower/types.ts")}`,
+  "/api/daos": `The governors, each with the token that keeps its votes. This route and the next three need the section \`proposals\` in node.json. ${linkTypes("propose/types.ts")}`,
+  "/api/vote-record?governor=ADDRESS&id=NUMBER":
+    "The transactions of a proposal's stages, and its voters' reasons.",
+  "/api/choices": "What the form for proposals offers: assets with their terms, rewards, vaults and tokens.",
+  "/api/preview":
+    "Takes a `POST` with a `DraftForm`, and answers with its review and the transaction that proposes it. [Limits](page.md#proposing).",
 };
 
 /** Every kind of node serves their routes. */
-const SHARED_ROUTE_FILES = ["committee/page/dashboard/routes.ts", "committee/page/timeline/routes.ts"];
+const SHARED_ROUTE_FILES = ["dashboard", "timeline", "propose"].map(
+  (folder) => `committee/page/${folder}/routes.ts`,
+);
 
 /** The paths that a server's source answers, as keys of a table or as cases of a switch. */
 const findPaths = (file: string): readonly string[] =>
-  [...readFileSync(file, "utf8").matchAll(/"(\/[a-z/.]+)":/g)].map(([, path = ""]) => path);
+  [...readFileSync(file, "utf8").matchAll(/"(\/[a-z/.-]+)":/g)].map(([, path = ""]) => path);
 
 function renderRouteTable(routes: Routes, ...servers: readonly string[]): string {
   const paths = Object.keys(routes).map((route) => route.replace(/\?.*/, ""));
@@ -73,7 +81,7 @@ export function renderRoutes(): string {
   );
 
   return renderPage("HTTP routes", "scripts/tools/docs/reference/monitoring.ts", [
-    "A node runs up to two HTTP servers. Both answer only `GET` and `HEAD` requests. Later releases may add fields to an answer, but never remove a field or change its meaning.",
+    "A node runs up to two HTTP servers. They answer `GET` and `HEAD` requests, and one `POST` that changes nothing. Later releases may add fields to an answer, but never remove a field or change its meaning.",
     "## Status routes",
     "These routes are served on the address in `http.listen`. Keep that address private, because `/status` shows the node's configuration.",
     renderRouteTable(STATUS_ROUTES, "committee/lib/http-server.ts"),
@@ -81,6 +89,6 @@ export function renderRoutes(): string {
     "These routes are served on the address in `page.listen`, together with [the web app](../page.md). They return JSON that any website may read. `ID` is a `marketId` from `/api/state`.",
     renderRouteTable(PUBLIC_ROUTES, "committee/page/state.ts", ...SHARED_ROUTE_FILES),
     `A node that is not a member of the committee serves only ${new Intl.ListFormat("en-GB").format(seatless)}, and its state has the field \`seatless\`.`,
-    'An error has the body `{ "error": "a sentence" }`. The status is 400 for a bad filter of the timeline, 404 for an unknown path, and 503 while the node has no data yet.',
+    'An error has the body `{ "error": "a sentence" }`. The status is 400 for a bad filter or draft, 404 for an unknown path, 413 for a draft that is too large, 429 for too many previews, and 503 while the node has no data yet.',
   ]);
 }

@@ -87,6 +87,9 @@ export const NODE_KEYS: Keys = {
   "hooks.steward": "The address of the CollateralSteward to call.",
   "hooks.guardian": { meaning: "The address of the PauseGuardian to call.", fallback: "`chain.guardian`" },
   "hooks.caps": "The address of the TrailingCaps to call.",
+  "hooks.incentives": "The addresses of the [incentive gates](liquidity.md) to call. `config` sets it.",
+  "hooks.treasury.rebalancer": "The address of a TreasuryRebalancer to call. `config` sets it.",
+  "hooks.treasury.edges": "The ids of its edges.",
   "hooks.gas": { meaning: "The key of the account that pays for these calls.", fallback: "`keys.gas`" },
   "hooks.stageMs": "The length of a turn among the nodes that call hooks. Use 0 if there is only one.",
   "hooks.maxGas": "The highest gas limit of one call. A call asks for the chain's estimate and a margin.",
@@ -172,6 +175,8 @@ export const NODE_KEYS: Keys = {
   "pools.uniswapV4.stateView": "The address of Uniswap v4's StateView.",
   "pools.gasUsd": "The assumed gas cost of one liquidation.",
   "proposals.oracle": "The address of ProposalOracle, if the node scores governance proposals.",
+  "proposals.condition":
+    "The address of the ScoreCondition, without which the web app's form offers no conditions. `config` sets it.",
   "proposals.freshBlocks":
     "Voting power counts as recently acquired, or as borrowed, if it was held for fewer blocks before the snapshot or after the vote.",
   "proposals.sourcify":

@@ -228,6 +228,78 @@ const POOL: Keys = {
     "A [guardian's policy](#guardian), without `market`, that follows the losses on each scored collateral.",
 };
 
+const SCORE_NAME = "The score that it follows, named as in [a cap's `score.market`](#caps).";
+const DAO_ACCOUNT =
+  "the timelock of the governor in `governance` or `canceller`, or else the first of `timelock.proposers`";
+
+const INCENTIVES: Keys = {
+  "incentives.SYMBOL.emissionManager": "For Aave's rewards, the address of the `EmissionManager`.",
+  "incentives.SYMBOL.asset": "The aToken or debt token whose holders get these rewards.",
+  "incentives.SYMBOL.reward": "The token in which they are paid.",
+  "incentives.SYMBOL.distributor":
+    "Instead of those three, the address of a Synthetix-style staking contract.",
+  "incentives.SYMBOL.dao": { meaning: "The account that sets the rewards' rate.", fallback: DAO_ACCOUNT },
+  "incentives.SYMBOL.market": SCORE_NAME,
+  "incentives.SYMBOL.enterBps": "The rewards stop at this score.",
+  "incentives.SYMBOL.exitBps": {
+    meaning: "A round is calm below this score.",
+    bounds: "1 to `enterBps` - 1",
+  },
+  "incentives.SYMBOL.dwell": {
+    meaning: "The rewards resume after so many calm rounds in a row.",
+    unit: "rounds",
+  },
+  "incentives.SYMBOL.maxScoreAge": {
+    meaning: "An older score changes nothing.",
+    unit: "seconds",
+    bounds: "`oracle.roundLength` to 30 days",
+  },
+};
+
+const TREASURY: Keys = {
+  "treasury.SYMBOL.holder": { meaning: "The account that holds the vaults' shares.", fallback: DAO_ACCOUNT },
+  "treasury.SYMBOL.dailyCapTokens": "The most that all edges together move in a day.",
+  "treasury.SYMBOL.edges.from": "The ERC-4626 vault in which the funds lie in calm.",
+  "treasury.SYMBOL.edges.refuge": "The safer vault of the same token.",
+  "treasury.SYMBOL.edges.market": SCORE_NAME,
+  "treasury.SYMBOL.edges.enterBps": "A round counts towards a move to the refuge from this score on.",
+  "treasury.SYMBOL.edges.exitBps": {
+    meaning: "A round is calm below this risk.",
+    bounds: "1 to `enterBps` - 1",
+  },
+  "treasury.SYMBOL.edges.dwell": {
+    meaning: "The funds leave after so many high rounds in a row.",
+    unit: "rounds",
+  },
+  "treasury.SYMBOL.edges.calmDwell": {
+    meaning: "They return after so many calm rounds in a row.",
+    unit: "rounds",
+    bounds: "`dwell` to 255",
+  },
+  "treasury.SYMBOL.edges.minContributors": {
+    meaning: "A round counts only if so many members contributed to its score.",
+    unit: "members",
+    bounds: "1 to the quorum",
+  },
+  "treasury.SYMBOL.edges.maxLossBps": "The largest share of the moved funds that a move may lose.",
+  "treasury.SYMBOL.edges.maxScoreAge": {
+    meaning: "An older score moves nothing.",
+    unit: "seconds",
+    bounds: "`oracle.roundLength` to 7 days",
+  },
+  "treasury.SYMBOL.edges.referenceAge": {
+    meaning:
+      "The share prices against which a move's loss is checked must have been noted at least so long before.",
+    unit: "seconds",
+    bounds: "60 to half of `oracle.roundLength`",
+  },
+  "treasury.SYMBOL.edges.dailyCapTokens": "The most that this edge moves in a day.",
+  "treasury.SYMBOL.edges.minMoveTokens": {
+    meaning: "A smaller amount is not moved.",
+    bounds: "1 to both daily caps",
+  },
+};
+
 export const POLICY_SECTIONS: readonly Section[] = [
   {
     heading: "Steward",
@@ -266,5 +338,17 @@ The optional key \`adaptive\` lets the headroom [follow the reserve's own flows]
     heading: "Pool",
     introduction: "This optional section lists markets for [the pool's own losses](../pool-score.md).",
     keys: POOL,
+  },
+  {
+    heading: "Incentives",
+    introduction:
+      "This optional section deploys [gates that suspend rewards](../liquidity.md#rewards-aaveincentivegate-and-stakingrewardsgate). Here `SYMBOL` is a name of your choice, in letters and digits.",
+    keys: INCENTIVES,
+  },
+  {
+    heading: "Treasury",
+    introduction:
+      "This optional section deploys [a rebalancer](../liquidity.md#treasury-treasuryrebalancer) for each reserve's token that it names. `edges` is a list.",
+    keys: TREASURY,
   },
 ];

@@ -3,7 +3,6 @@ import { network } from "hardhat";
 import { setImmediate } from "node:timers/promises";
 import { HookTurns } from "../../../../committee/jobs/hooks/turns.ts";
 import type { HooksState } from "../../../../committee/jobs/hooks/turns.ts";
-import type { HookDeps } from "../../../../committee/jobs/hooks/due.ts";
 import type { Clock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";

@@ -137,6 +137,7 @@ describe("The form for proposals", function () {
 
     await score(5_00);
     await dao.execute(proposal);
-    expect((await read("markets", weth.address))[1]).to.equal(parseEther("0.78"));
+    const [, collateralFactor] = (await read("markets", weth.address)) as unknown[];
+    expect(collateralFactor).to.equal(parseEther("0.78"));
   });
 });

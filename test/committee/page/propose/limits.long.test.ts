@@ -19,15 +19,15 @@ describe("The previews of a node", function () {
   before(async () => {
     connection = await network.create();
     const dao = await deployExistingDao(connection, DAO_KINDS[3]!);
-    const provider = {
-      request: (...request: Parameters<typeof connection.provider.request>) => {
-        requests += 1;
-        return connection.provider.request(...request);
-      },
+    const { provider } = connection;
+    const request = provider.request.bind(provider);
+    provider.request = (args) => {
+      requests += 1;
+      return request(args);
     };
 
     page = await aProposingPage(connection, await dao.governor.getAddress(), {
-      openSlowRpc: () => hardhatRpc(provider as typeof connection.provider),
+      openSlowRpc: () => hardhatRpc(provider),
     });
   });
 
