@@ -154,7 +154,7 @@ function Form({
         />
         {notes.map((note) => (
           <p key={note} class="note small">
-            From the link: {note}
+            A note that came with this draft: {note}
           </p>
         ))}
         <AddChange

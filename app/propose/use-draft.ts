@@ -4,10 +4,10 @@ import type { Draft } from "./link.tsx";
 
 const KEY = "breakwater.draft";
 
-/** A browser may refuse its storage. */
+/** A tab's own draft comes first, so that another tab does not replace it. A browser may refuse its storage. */
 function readStored(): Draft | null {
   try {
-    return decodeDraft(localStorage.getItem(KEY) ?? "");
+    return decodeDraft(sessionStorage.getItem(KEY) ?? localStorage.getItem(KEY) ?? "");
   } catch {
     return null;
   }
@@ -15,7 +15,7 @@ function readStored(): Draft | null {
 
 function store(draft: Draft): boolean {
   try {
-    localStorage.setItem(KEY, encodeDraft(draft));
+    for (const storage of [sessionStorage, localStorage]) storage.setItem(KEY, encodeDraft(draft));
     return true;
   } catch {
     return false;

@@ -92,7 +92,7 @@ async function planRewards(
     rewards.paidRate === null &&
       rate === 0n &&
       `${place} takes effect when the staking contract's present period ends.`,
-    !rewards.isInCharge && `${place} names a gate that is not the admin of its rewards.`,
+    rewards.admin !== address && `${place} names a gate that is not the admin of its rewards.`,
   ]);
   return {
     steps: [gate.setEmission(rate)],

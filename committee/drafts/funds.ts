@@ -5,13 +5,13 @@ import { readOptionalViews, readView, readViews } from "../chain/views.ts";
 import { gateAbi, stakingGateAbi } from "../lib/abi.ts";
 import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import { tokenAbi } from "../lib/token.ts";
+import { tokenAbi, tokenVaultAbi } from "../lib/token.ts";
 import { printable } from "../lib/words.ts";
 import { readSymbol } from "../pool/symbols.ts";
 
 export const DAY_S = 86_400n;
 
-const distributorAbi = new Abi([
+export const distributorAbi = new Abi([
   "function getRewardsController() view returns (address)",
   "function getEmissionAdmin(address reward) view returns (address)",
   "function getRewardsData(address asset, address reward) view returns (uint256, uint256 rate, uint256, uint256 end)",
@@ -47,8 +47,8 @@ export interface Rewards {
   /** Such as "rewards in OP for aWETH". */
   readonly name: string;
   readonly token: Token;
-  /** Whether the gate has the say over them. */
-  readonly isInCharge: boolean;
+  /** Has the say over them. */
+  readonly admin: Hex;
   /** In base units a second. Only Aave's controller has a rate of its own, which another admin may have set. */
   readonly paidRate: bigint | null;
   /** Of Aave: when the programme ends. Of a staking contract: when its present period does. */
@@ -62,7 +62,7 @@ export async function readRewards(address: Hex, at: PinnedReader): Promise<Rewar
     [gate.emissionManager(), gate.asset(), gate.reward(), stakingGateAbi.at(address).distributor()],
     at,
   );
-  if (distributor !== null) return readStakingRewards(address, distributor, at);
+  if (distributor !== null) return readStakingRewards(distributor, at);
   if (manager === null || asset === null || reward === null) return null;
 
   const its = distributorAbi.at(manager);
@@ -74,10 +74,10 @@ export async function readRewards(address: Hex, at: PinnedReader): Promise<Rewar
   const { rate, end } = await readView(distributorAbi.at(controller).getRewardsData(asset, reward), at);
 
   const name = `rewards in ${token.symbol} for ${printable(earner ?? asset)}`;
-  return { name, token, isInCharge: admin === address, paidRate: rate, endsAt: end };
+  return { name, token, admin, paidRate: rate, endsAt: end };
 }
 
-async function readStakingRewards(gate: Hex, distributor: Hex, at: PinnedReader): Promise<Rewards> {
+async function readStakingRewards(distributor: Hex, at: PinnedReader): Promise<Rewards> {
   const its = distributorAbi.at(distributor);
   const [reward, admin, endsAt] = await readViews(
     [its.rewardsToken(), its.rewardsDistribution(), its.periodFinish()],
@@ -86,5 +86,26 @@ async function readStakingRewards(gate: Hex, distributor: Hex, at: PinnedReader)
   const token = await readToken(reward, at);
 
   const name = `rewards in ${token.symbol} for staking at ${distributor}`;
-  return { name, token, isInCharge: admin === gate, paidRate: null, endsAt };
+  return { name, token, admin, paidRate: null, endsAt };
+}
+
+/** What `describeBlockage` needs to know of a move. */
+export const listLimitViews = (source: string, sink: string, holder: string) =>
+  [
+    tokenVaultAbi.at(sink).maxDeposit(holder),
+    tokenVaultAbi.at(source).balanceOf(holder),
+    tokenVaultAbi.at(source).maxRedeem(holder),
+  ] as const;
+
+/** Why no move could be made now. The rebalancer obeys both vaults' limits, which some vaults always give as 0. */
+export function describeBlockage(
+  [room, shares, redeemable]: readonly (bigint | null)[],
+  minMove: bigint,
+): string | undefined {
+  if (room == null || redeemable == null) return "a vault does not tell its limits, so nothing can move";
+  if (room < minMove) return "the receiving vault's maxDeposit leaves no room, so nothing can move";
+
+  return redeemable === 0n && shares !== 0n
+    ? "the paying vault's maxRedeem is 0, so nothing can move"
+    : undefined;
 }

@@ -183,15 +183,17 @@ export async function planPoolWishes(
     if (own.some((wish) => stops.some((stop) => endsStop(wish, stop)))) reopened.push(asset);
   }
 
+  const lifts = withoutRepeats(liftings);
+  const joined = controls?.joinLifts?.(lifts) ?? { calls: lifts, warnings: [] };
   return {
     steps: [
-      ...withoutRepeats(liftings),
+      ...joined.calls,
       ...plans.flatMap(({ steps }) => steps),
       ...withoutRepeats(plans.flatMap(({ lastSteps = [] }) => lastSteps)),
     ],
     expected: plans.flatMap(({ expected }) => expected),
     tightenings: plans.flatMap(({ tightenings }) => tightenings),
-    warnings: plans.flatMap(({ warnings = [] }) => warnings),
+    warnings: [...joined.warnings, ...plans.flatMap(({ warnings = [] }) => warnings)],
     reopened,
   };
 }

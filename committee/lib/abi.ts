@@ -165,6 +165,7 @@ export const gateAbi = new Abi([
   "function dwell() view returns (uint8)",
   "function emission() view returns (uint256)",
   "function emissionManager() view returns (address)",
+  "function eventHash() view returns (bytes32)",
   "function follow()",
   "function marketId() view returns (bytes32)",
   "function oracle() view returns (address)",

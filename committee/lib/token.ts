@@ -17,6 +17,8 @@ export const tokenVaultAbi = new Abi([
   "function balanceOf(address owner) view returns (uint256)",
   "function convertToAssets(uint256 shares) view returns (uint256)",
   "function deposit(uint256 assets, address receiver)",
+  "function maxDeposit(address receiver) view returns (uint256)",
+  "function maxRedeem(address owner) view returns (uint256)",
   "function withdraw(uint256 assets, address receiver, address owner)",
 ]);
 

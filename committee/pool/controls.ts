@@ -87,6 +87,11 @@ export interface Controls {
     at: PinnedReader,
     named: readonly Hex[],
   ) => Promise<readonly SetSwitch[]>;
+  /** Where one call writes several switches, so that the `lifts` of one would set another again. */
+  readonly joinLifts?: (lifts: readonly Call[]) => {
+    readonly calls: readonly Call[];
+    readonly warnings: readonly string[];
+  };
 }
 
 export const matchCalls =

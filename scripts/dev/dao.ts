@@ -12,8 +12,8 @@ import type { OutsideMarket } from "./prices.ts";
 
 /** With a quorum of 4 %, a proposal of low risk needs 40,000 of these, and one of high risk 80,000. */
 const ALL_VOTES = 1_000_000;
-/** Enough to pass a proposal of low risk alone. */
-export const VISITOR_VOTES = 45_000;
+/** Enough to pass a proposal of low or elevated risk alone. */
+export const VISITOR_VOTES = 65_000;
 /** Enough to pass the drain in a DAO without the gate. */
 const ATTACKER_VOTES = 60_000;
 /** The six voters together fall short of a quorum, so the visitor decides. */

@@ -90,12 +90,12 @@ describe("A visitor of breakwater dev", function () {
     );
 
     await open(/Low risk.*Raise the LTV of WBTC/);
-    await see("You have 45,000 votes.");
+    await see("You have 65,000 votes.");
     await press("Vote for");
-    await see("You voted for, with 45,000 votes.");
+    await see("You voted for, with 65,000 votes.");
     await page.reload();
-    await see("You voted for, with 45,000 votes.");
-    await page.getByRole("row", { name: "You For 45,000" }).waitFor();
+    await see("You voted for, with 65,000 votes.");
+    await page.getByRole("row", { name: "You For 65,000" }).waitFor();
     expect(await page.getByRole("button", { name: "Vote against" }).count()).to.equal(0);
 
     expect(

@@ -263,6 +263,9 @@ describe("A member of the DAO in breakwater dev", function () {
       { Amount: "5000", "Recipient's address": STRANGER },
     );
     await propose();
+    await page.getByText("All calls").click();
+    await see(/Redeems 20,000 lendUSDC.*, and sends what they are worth to the treasury/);
+    await see("Deposits the approved 15,000 USDC in safeUSDC");
     await pass("Move treasury funds");
 
     expect(await readFunds()).to.include({ normal: TREASURY_USDC - 20_000, refuge: 15_000 });
@@ -277,19 +280,19 @@ describe("A member of the DAO in breakwater dev", function () {
 
     await page.getByRole("alert").getByRole("link", { name: "Propose to reopen" }).click();
     await find("Change 1").first().waitFor();
-    await preview();
+    await propose();
     await see("The price of LINK is still wrong");
 
+    // Voters are warned by the calls, for as long as the price is wrong.
+    await open("Votes");
+    await open(/Reopen LINK/);
+    await see("The price of LINK is still wrong");
     await press("Release the feed");
-    await see("reports again");
-    await open("Markets");
-    await page.locator(".in-force").getByRole("link", { name: "Propose to reopen" }).first().click();
-    expect((await preview()).vote.warnings ?? []).to.deep.equal([]);
-    await propose();
+    await page.getByText("The price of LINK is still wrong").first().waitFor({ state: "hidden" });
     await pass("Reopen LINK");
 
     await open("Markets");
-    await see("Nothing is frozen or stopped");
+    await see("Unfroze LINK.");
     await row.filter({ hasText: /LTV67\.0\s%/ }).waitFor();
   });
 
@@ -315,7 +318,7 @@ describe("A member of the DAO in breakwater dev", function () {
     await open("Votes");
     await see("No vote is open");
     await open("My votes and delegate");
-    await see("You have 45,000 votes. You are your own delegate.");
+    await see("You have 65,000 votes. You are your own delegate.");
     await see("“Reopen LINK” You voted for.");
 
     await find("Delegate's address").fill(STRANGER);

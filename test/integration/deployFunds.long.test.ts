@@ -151,6 +151,51 @@ describe("npx breakwater deploy with incentives and a treasury", function () {
     expect(await trial.check()).to.match(GREEN);
   });
 
+  it("is not green with a refuge that takes no deposit", async () => {
+    const refuge = await connection.ethers.deployContract("FickleVault", [await funds.from.asset(), 0]);
+    await refuge.setLimits(0, 0);
+    write({ treasury: { USDC: { dailyCapTokens: 800, edges: [{ ...funds.edge, refuge: refuge.target }] } } });
+
+    expect(await trial.check().then(() => "", String)).to.contain("maxDeposit leaves no room");
+    write(funds.sections);
+  });
+
+  it("records a gate beside its successor until the handover, and says that nodes need `config`", async () => {
+    const { incentives } = funds.sections;
+    const [former] = readRecord().incentives!;
+    write({ incentives: { ...incentives, Supply: { ...incentives.Supply, dwell: 3 } } });
+
+    expect(await trial.deploy("deployer")).to.contain("every member must run config again");
+    expect(readRecord().incentives).to.have.length(3).and.to.include(former);
+
+    await carryOut();
+    expect(await funds.manager.getEmissionAdmin(funds.reward)).to.equal(readRecord().incentives![0]);
+    expect(await trial.check())
+      .to.match(GREEN)
+      .and.to.not.contain(former);
+  });
+
+  it("gives another holder another rebalancer, and records the former one until its approvals are gone", async () => {
+    const { from, dao, sections } = funds;
+    const former = readRecord().treasury![0]!.rebalancer;
+    const holder = (await connection.ethers.getSigners())[5]!;
+    write({ treasury: { USDC: { ...sections.treasury.USDC, holder: holder.address } } });
+
+    expect(await trial.deploy("deployer")).to.contain("has no shares of the vaults");
+    const [successor, kept] = readRecord().treasury!.map(({ rebalancer }) => rebalancer);
+    expect([
+      await (await connection.ethers.getContractAt("TreasuryRebalancer", successor!)).treasury(),
+      kept,
+    ]).to.deep.equal([holder.address, former]);
+
+    trial.edit((file) => Object.assign(file, { treasury: undefined }));
+    await trial.deploy("deployer");
+    expect(await trial.check()).to.contain(`of the rebalancer ${former}. It moves funds until`);
+
+    await from.connect(dao).approve(former, 0);
+    expect(await trial.check()).to.not.contain(former);
+  });
+
   it("creates a feed for the pool's score only where the file asks for it", async () => {
     const listFeeds = (): string[] =>
       Object.keys(readRecord().contracts).filter((id) => id.endsWith("ScoreFeed"));

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Interface } from "ethers";
+import { Contract, Interface } from "ethers";
 import type { PinnedRpc } from "../../committee/chain/rpc.ts";
 import { callsFor } from "../../committee/drafts/calls.ts";
 import { isCap, writeTerm } from "../../committee/drafts/lines.ts";
@@ -75,8 +75,8 @@ async function finishRaise(
   await guarded.connection.networkHelpers.time.increase(VAULT_TIMELOCK);
 
   for (const { target, calldata } of actions) {
-    const [submitted] = (SUBMIT.parseTransaction({ data: calldata })?.args ?? []) as string[];
-    if (submitted !== undefined) await guarded.pool.owner.sendTransaction({ to: target!, data: submitted });
+    const [submitted] = (SUBMIT.parseTransaction({ data: calldata! })?.args ?? []) as string[];
+    if (submitted !== undefined) await guarded.pool.owner.sendTransaction({ to: target, data: submitted });
   }
   await sendLines(
     guarded,
@@ -132,6 +132,30 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
     }
     expect(await guarded.pool.readSettings(), lines.join("; ")).to.deep.equal(before);
   });
+
+  // It writes all of its pauses in one call.
+  if (name === "comet")
+    for (const [line, left] of [
+      ["unfreeze the pool", ["liquidation-off"]],
+      ["allow liquidations of the pool", ["frozen"]],
+    ] as const)
+      it(`leaves every other stop with the line "${line}"`, async () => {
+        const guarded = await openRow();
+        const { protocol, address } = await open(guarded);
+        const market = new Contract(
+          address,
+          ["function pause(bool, bool, bool, bool, bool)"],
+          guarded.pool.owner,
+        );
+        await market.getFunction("pause")(false, false, false, true, true);
+        await guarded.order(RUNG.freeze);
+
+        const { warnings } = await enact(guarded, [line]);
+
+        const switches = await protocol.controls!.readSwitches(address, await pin(guarded), []);
+        expect(switches.map(({ setting }) => setting)).to.deep.equal(left);
+        expect(warnings.join()).to.contain("sets the others as they are now");
+      });
 
   // On today's Compound v3, all collaterals share one switch, which the proposal names as the pool's.
   if (!isVault && name !== "comet")

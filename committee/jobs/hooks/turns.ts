@@ -16,7 +16,7 @@ import { KeepingError } from "../../lib/errors.ts";
 import type { HookAction } from "./actions.ts";
 import { callHooks } from "./call-hooks.ts";
 import type { SentBatch, UndoneAct } from "./call-hooks.ts";
-import { callFunds } from "./funds/call-funds.ts";
+import { callFunds, listFundSubjects } from "./funds/call-funds.ts";
 import type { FundContracts } from "./funds/call-funds.ts";
 import type { FundDeps } from "./funds/due.ts";
 import { isFault } from "./due.ts";
@@ -126,11 +126,18 @@ export class HookTurns extends Turns {
     };
     let undone: readonly UndoneAct[];
     let areFundsHindered = false;
+    let fundsWaitMs = 0;
+    const listsFunds = listFundSubjects(this.#deps.funds ?? {}, { ...hooks, signal }).length > 0;
     try {
       undone = await callAfter(rank);
-      if (undone.some(isFault)) undone = await callAfter(members + 1 - rank);
+      if (undone.some(isFault)) {
+        // All members take this look at the same time, so they need new turns after it.
+        fundsWaitMs = listsFunds ? rank * turnStageMs : 0;
+        undone = await callAfter(members + 1 - rank);
+      }
     } finally {
       // They come last, so that no vault delays what protects the pool.
+      if (fundsWaitMs > 0) await sleepUnlessAborted(hooks.clock, fundsWaitMs, signal);
       if (!signal.aborted) areFundsHindered = await this.#callFunds(round, signal);
     }
 

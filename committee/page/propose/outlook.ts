@@ -1,13 +1,9 @@
-// What a proposer must know besides the effects: the votes needed, whether the account may propose, and prices in doubt.
+// What a proposer must know besides the effects: the votes needed, and whether the account may propose.
 import { ChainError } from "../../chain/errors.ts";
 import { readOptionalViews } from "../../chain/views.ts";
 import type { Transaction } from "../../drafts/draft.ts";
-import type { ListedAsset } from "../../drafts/pool-calls.ts";
-import { listDoubts } from "../../jobs/tripwires/types.ts";
-import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import { governorAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { printable } from "../../lib/words.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import { askAt } from "../../proposals/chain/governors/table.ts";
 import { formatVotes, readQuorumBase, readVoteDecimals, toQuorums } from "../../proposals/chain/quorums.ts";
@@ -69,38 +65,4 @@ async function explainRefusal(data: Hex, from: Hex, dao: Dao): Promise<string> {
   return votes !== null && threshold !== null && votes < threshold
     ? `This account may not propose: it has ${formatVotes(votes, decimals)} votes, and a proposer needs ${formatVotes(threshold, decimals)}. Delegate votes to it, or send the draft's link to a delegate.`
     : `The governor would refuse this proposal from this account, ${reasonOf(data)}.`;
-}
-
-const formatPrice = (usd: number): string =>
-  `USD ${usd.toLocaleString("en-US", { maximumSignificantDigits: 4 })}`;
-
-/** @param reopened the pool's own address stands for all of its assets */
-export function warnOfReopening(
-  pool: Hex,
-  reopened: readonly ListedAsset[],
-  tripwires: TripwiresState | undefined,
-): string[] {
-  const watched = tripwires?.assets.filter((one) => one.pool === pool) ?? [];
-  const doubts = tripwires === undefined ? [] : listDoubts(tripwires).filter((one) => one.pool === pool);
-  const isWhole = reopened.some(({ asset }) => asset === pool);
-  const assets = isWhole && watched.length > 0 ? watched : reopened;
-
-  return assets.flatMap(({ asset, name: symbol }) => {
-    const name = printable(symbol);
-    const doubt = doubts.find((one) => one.asset === asset || one.blindAssets?.includes(asset));
-    const prices = doubt?.asset === asset ? doubt.prices : undefined;
-    const harm = "Once it is reopened, anybody can borrow at that price.";
-
-    if (prices !== undefined)
-      return `The price of ${name} is still wrong: the pool takes ${formatPrice(prices.poolUsd)}, against ${formatPrice(prices.referenceUsd)} elsewhere. ${harm}`;
-    if (doubt !== undefined)
-      return `An alert on ${name} is still open, so its price may still be wrong. ${harm}`;
-
-    const own = watched.find((one) => one.asset === asset);
-    const isJudged =
-      own !== undefined && !(own.isBlind ?? own.secondPrices === 0) && own.hasLostSources !== true;
-    return isJudged
-      ? []
-      : `This node cannot tell whether the pool's price of ${name} is right: check it before the vote.`;
-  });
 }

@@ -21,7 +21,8 @@ import { createSimulator } from "../../proposals/chain/simulate.ts";
 import { BusyError, QueryError } from "../replies.ts";
 import { listNamedAssets } from "./choices.ts";
 import type { ProposingDeps, VisitedDaos } from "./daos.ts";
-import { findRefusal, readNeeds, warnOfReopening } from "./outlook.ts";
+import { findRefusal, readNeeds } from "./outlook.ts";
+import { listReopened, readStops, warnOfReopening } from "./reopened.ts";
 import { addOwnWords, examineDraft } from "./review-draft.ts";
 import type { Choices, DraftForm, Preview } from "./types.ts";
 
@@ -29,6 +30,8 @@ import type { Choices, DraftForm, Preview } from "./types.ts";
 const BURST = 10;
 const SPACING_MS = 5_000;
 const MOST_CHANGES = 40;
+/** Checking a file's values is work of the thread that the rounds run on. */
+const MOST_FILE_VALUES = 1_000;
 /** For the token's logs, which take hundreds of requests on a free plan. */
 const POWER_PATIENCE_MS = 8_000;
 
@@ -40,8 +43,17 @@ const formSchema = z.strictObject({
   pool: address.optional(),
   title: oneLine.trim().min(1, "is empty: write one"),
   text: z.string(),
-  lines: z.array(oneLine).max(MOST_CHANGES, `are more than ${MOST_CHANGES}: split the proposal`),
-  calls: z.string().trim(),
+  lines: z
+    .array(z.unknown())
+    .max(MOST_CHANGES, `are more than ${MOST_CHANGES}: split the proposal`)
+    .pipe(z.array(oneLine)),
+  calls: z
+    .string()
+    .trim()
+    .refine(
+      (text) => text.split(",").length <= MOST_FILE_VALUES,
+      "are too many for a preview: use the command propose",
+    ),
   account: address.optional(),
 }) satisfies z.ZodType<DraftForm>;
 
@@ -51,6 +63,12 @@ function parseForm(body: unknown) {
   const [issue] = error?.issues ?? [];
   if (form === undefined)
     throw new ReviewError(`The draft's ${issue?.path.join(" ") || "form"} ${issue?.message ?? ""}.`);
+
+  const asText = form.lines.findIndex((line) => /^\s*[#>]/.test(line));
+  if (asText !== -1)
+    throw new ReviewError(
+      `Change ${asText + 1} begins with # or >, which would make it text: take that sign out.`,
+    );
 
   const quoted =
     form.text.trim() === ""
@@ -95,15 +113,17 @@ export function createPreviewer(
   };
 
   return async (body) => {
-    const form = await Promise.resolve(body)
-      .then(parseForm)
-      .catch((error: unknown) => {
-        throw toQueryError(error);
-      });
-    daos.find(form.governor);
+    // A draft that is refused costs work too.
     takeTurn();
 
     try {
+      const form = await Promise.resolve(body)
+        .then(parseForm)
+        .catch((error: unknown) => {
+          throw toQueryError(error);
+        });
+      daos.find(form.governor);
+
       const choices = await readChoices();
       return await daos.atHead((block, at) => previewForm(form, choices, daos, block, at));
     } catch (error) {
@@ -176,7 +196,11 @@ async function previewForm(
   const proposer = form.account === undefined ? undefined : lowerHex(form.account);
   const parties = { proposer, isGovernor: true, patienceMs: POWER_PATIENCE_MS };
   const { reverts, ...told } = await examineDraft(draft, dao, tools, parties);
-  const ofPrices = pool === undefined ? [] : warnOfReopening(pool, reopened, deps.tripwires?.());
+
+  // A line knows that a value ends a stop, and a call may come from a file.
+  const ofLines = pool === undefined ? [] : reopened.map((asset) => ({ ...asset, pool }));
+  const ofCalls = form.file === undefined ? [] : listReopened(await readStops(daos, at), told);
+  const ofPrices = warnOfReopening([...ofLines, ...ofCalls], deps.tripwires?.());
   const { notKnownYet = [], ...vote } = addOwnWords(told, names, ofPrices);
 
   const encode = async () => {

@@ -12,9 +12,12 @@ import { readPayload, withinLimits } from "../../proposals/chain/payload.ts";
 import type { Tools } from "../../proposals/chain/payload.ts";
 import { listAppointees, warnOfReplacedTargets } from "../../proposals/chain/replaced.ts";
 import { titleOf } from "../../proposals/chain/snapshot.ts";
+import { ETHER } from "../../proposals/effects/called.ts";
 import { accountOf } from "../../proposals/effects/list.ts";
+import { amountOf } from "../../proposals/effects/sentences.ts";
 import { draftSnapshot } from "../../proposals/snapshot.ts";
 import type { ProposalSnapshot } from "../../proposals/snapshot.ts";
+import { sum } from "../../proposals/tally.ts";
 import { judge, notePartialSearch } from "../review.ts";
 import type { Review } from "../review.ts";
 import { readConditions, readGovernor, voteOf } from "../vote.ts";
@@ -64,12 +67,31 @@ function warnOfLiquidations(snapshot: ProposalSnapshot): string[] {
   return [...counted, ...new Set(cuts)];
 }
 
+/** The simulation brings the ether that the treasury lacks, as the account that executes the proposal would have to. */
+function warnOfMissingEther(snapshot: ProposalSnapshot, { kind }: Dao): string[] {
+  const { actions, accounts, assets } = snapshot;
+  const sent = sum((actions ?? []).map(({ value }) => value));
+  const held = accounts === null ? 0n : (assets[ETHER]?.balances[accounts.executor] ?? 0n);
+  const format = (amount: bigint): string => amountOf({ token: ETHER, from: null, amount }, snapshot);
+  if (sent === 0n) return [];
+
+  if (kind.etherFrom === "sender")
+    return [
+      `This governor does not pay the ${format(sent)} from the treasury: whoever executes the proposal must send them.`,
+    ];
+  return sent > held
+    ? [
+        `It sends ${format(sent)}, and the treasury holds ${format(held)}. It fails unless whoever executes it sends the rest.`,
+      ]
+    : [];
+}
+
 export async function examineDraft(
   draft: Draft,
   dao: Dao,
   tools: Tools,
   { proposer, isGovernor, hasOtherExecutor = false, patienceMs }: DraftParties,
-): Promise<Review & { readonly reverts: boolean; readonly liquidations: readonly string[] }> {
+): Promise<Review & { readonly reverts: boolean; readonly cautions: readonly string[] }> {
   const { block, at, config, chainId } = dao;
   const { governor } = config;
   const place = { id: 0n, proposer: proposer ?? governor, at: { blockNumber: block.number + 1n, index: 0 } };
@@ -114,17 +136,17 @@ export async function examineDraft(
     ...notePartialSearch(judge(vote, snapshot, bands, hasFailed), dao.history),
     ...(notKnownYet.length > 0 && { notKnownYet }),
     reverts: snapshot.simulation?.reverts != null,
-    liquidations: warnOfLiquidations(snapshot),
+    cautions: [...warnOfLiquidations(snapshot), ...(isForGovernor ? warnOfMissingEther(snapshot, dao) : [])],
   };
 }
 
 /** The review of a proposal that is about to be made, with the names and the warnings that only its author knows of. */
 export function addOwnWords(
-  { liquidations, ...review }: Omit<Awaited<ReturnType<typeof examineDraft>>, "reverts">,
+  { cautions, ...review }: Omit<Awaited<ReturnType<typeof examineDraft>>, "reverts">,
   names: Readonly<Record<string, string>>,
   more: readonly string[] = [],
 ): Review {
-  const warnings = [...liquidations, ...more, ...(review.warnings ?? [])];
+  const warnings = [...cautions, ...more, ...(review.warnings ?? [])];
 
   return { ...review, names: { ...names, ...review.names }, ...(warnings.length > 0 && { warnings }) };
 }

@@ -1,4 +1,6 @@
+import { listDoubts } from "../../jobs/tripwires/types.ts";
 import type { PageInput } from "../listener.ts";
+import type { PageState } from "../types.ts";
 import type { ProposingDeps } from "./daos.ts";
 
 /** Adds what members need to propose, to delegate, and to read a vote's record. Their code is loaded on the first visit. */
@@ -19,8 +21,13 @@ export function addProposing(page: PageInput, deps: ProposingDeps): PageInput {
     routes: {
       ...page.routes,
       "/api/state": async (query) => {
-        const state = await page.routes["/api/state"]?.(query);
-        return state == null ? null : { ...state, canPropose: true };
+        const state = (await page.routes["/api/state"]?.(query)) as PageState | null | undefined;
+        if (state == null) return null;
+
+        const tripwires = deps.tripwires?.();
+        const hasDoubts = tripwires !== undefined && listDoubts(tripwires).length > 0;
+        const votes = hasDoubts ? state.votes.map((await open()).warnOfVote) : state.votes;
+        return { ...state, votes, canPropose: true };
       },
       "/api/daos": async () => (await open()).readDaos(),
       "/api/choices": async () => (await open()).readChoices(),
@@ -32,13 +39,19 @@ export function addProposing(page: PageInput, deps: ProposingDeps): PageInput {
 }
 
 async function openReaders(deps: ProposingDeps, stop: AbortSignal) {
-  const [{ VisitedDaos }, { createChoicesReader }, { createRecordReader }, { createPreviewer }] =
-    await Promise.all([
-      import("./daos.ts"),
-      import("./choices.ts"),
-      import("./vote-record.ts"),
-      import("./preview.ts"),
-    ]);
+  const [
+    { VisitedDaos },
+    { createChoicesReader },
+    { createRecordReader },
+    { createPreviewer },
+    { createVoteWarner },
+  ] = await Promise.all([
+    import("./daos.ts"),
+    import("./choices.ts"),
+    import("./vote-record.ts"),
+    import("./preview.ts"),
+    import("./reopened.ts"),
+  ]);
 
   const daos = new VisitedDaos(deps, stop);
   const readChoices = createChoicesReader(daos);
@@ -47,6 +60,7 @@ async function openReaders(deps: ProposingDeps, stop: AbortSignal) {
     readDaos: () => daos.describe(),
     readChoices,
     readRecord: createRecordReader(daos),
+    warnOfVote: createVoteWarner(daos),
     // With a reader of its own, so that previews cannot use up the requests of other visitors.
     preview: createPreviewer(new VisitedDaos(deps, stop), readChoices),
   };

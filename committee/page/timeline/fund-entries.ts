@@ -13,7 +13,8 @@ import { nameSetting } from "./rows.ts";
 import { RISK_KINDS } from "./sources.ts";
 
 /** ITreasuryRebalancer.Direction. */
-const OUT = 1n;
+export const OUT = 1n;
+export const BACK = 2n;
 
 /** Such as "WETH's fall risk". */
 export async function nameScore(

@@ -1,14 +1,14 @@
 // How the rewards and the treasury stand now, and what ends a suspension or a move.
-import { readView, readViews, silence } from "../../chain/views.ts";
-import { DAY_S, formatTokens, readRewards } from "../../drafts/funds.ts";
+import { readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
+import { DAY_S, describeBlockage, formatTokens, listLimitViews, readRewards } from "../../drafts/funds.ts";
 import { BLANK, writeRate } from "../../drafts/lines.ts";
 import { REASON, WORD } from "../../jobs/hooks/funds/due.ts";
 import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
-import { percent } from "../../lib/words.ts";
+import { percent, sentence, trueOf } from "../../lib/words.ts";
 import type { DraftDeps } from "./draft.ts";
-import { findToken, nameScore } from "./fund-entries.ts";
+import { BACK, OUT, findToken, nameScore } from "./fund-entries.ts";
 import { nameSetting } from "./rows.ts";
 import type { Tables } from "./rows.ts";
 import type { TimelineConfig } from "./sources.ts";
@@ -21,7 +21,13 @@ const countRounds = (rounds: bigint): string => (rounds === 1n ? "one round" : `
 
 const formatDay = (time: bigint): string => new Date(1_000 * Number(time)).toISOString().slice(0, 10);
 
-async function readGate(address: Hex, tables: Tables, deps: DraftDeps): Promise<FundReading> {
+/** Null for a gate in whose place another listed one acts. */
+async function readGate(
+  address: Hex,
+  listed: readonly Hex[],
+  tables: Tables,
+  deps: DraftDeps,
+): Promise<FundReading | null> {
   const gate = gateAbi.at(address);
   const [rewards, [rate, isSuspended, calmRounds, dwell, word, policy, marketId]] = await Promise.all([
     readRewards(address, deps.at),
@@ -40,7 +46,9 @@ async function readGate(address: Hex, tables: Tables, deps: DraftDeps): Promise<
   ]);
   if (rewards === null) throw silence(gate.reward());
 
-  const { name, token, isInCharge, paidRate, endsAt } = rewards;
+  const { name, token, admin, paidRate, endsAt } = rewards;
+  if (admin !== address && listed.includes(admin)) return null;
+
   const score = await nameScore(address, marketId, deps);
   const perDay = (perSecond: bigint): string => `${formatTokens(perSecond * DAY_S, token)} a day`;
   const hasEnded = endsAt <= deps.head.timestamp;
@@ -52,7 +60,7 @@ async function readGate(address: Hex, tables: Tables, deps: DraftDeps): Promise<
     ending,
   });
 
-  if (!isInCharge)
+  if (admin !== address)
     return describe(
       "do not follow the score",
       true,
@@ -97,8 +105,12 @@ async function readGate(address: Hex, tables: Tables, deps: DraftDeps): Promise<
       "It begins once the gate holds the rewards of a whole period.",
     );
 
-  const ending = `They stop when ${score} reaches ${percent(Number(policy.enter))}.`;
-  return describe(`are ${perDay(paidRate ?? rate)}`, false, ending + unscored);
+  const level = percent(Number(policy.enter));
+  const ending =
+    word === WORD.breach
+      ? `They are due to stop, because ${score} has reached ${level}, but nobody has called the gate yet.`
+      : `They stop when ${score} reaches ${level}.${unscored}`;
+  return describe(`are ${perDay(paidRate ?? rate)}`, word === WORD.breach || word === WORD.silence, ending);
 }
 
 /** By ITreasuryRebalancer.Reason. */
@@ -114,7 +126,7 @@ const STANDSTILLS = new Map<bigint, string>([
 async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<FundReading> {
   const { at } = deps;
   const rebalancer = rebalancerAbi.at(address);
-  const [edge, state, { reason }, holder, asset] = await readViews(
+  const [edge, state, { direction, reason }, holder, asset] = await readViews(
     [
       rebalancer.edgeOf(edgeId),
       rebalancer.stateOf(edgeId),
@@ -152,11 +164,23 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
   const rule = isInRefuge
     ? `The funds return once ${score} is below ${percent(Number(edge.exit))} for ${countRounds(edge.calmDwell)}, with no flag on the score.`
     : `The funds move to the refuge when ${score} is ${percent(Number(edge.enter))} or more for ${countRounds(edge.dwell)}.`;
+
+  const isReturning = isInRefuge && direction !== OUT;
+  const [source, sink] = isReturning ? [edge.refuge, edge.from] : [edge.from, edge.refuge];
+  const hasFunds = isReturning || from.assets >= edge.minMove;
+  const limits = await readOptionalViews([...listLimitViews(source, sink, holder)], at);
+  const blockage = hasFunds ? describeBlockage(limits, edge.minMove) : undefined;
+  const isOverdue = hasFunds && direction === (isReturning ? BACK : OUT);
+
   const standstill =
     STANDSTILLS.get(reason) ??
-    (from.isApproved && refuge.isApproved
-      ? undefined
-      : "The treasury has not approved its shares, so nothing moves.");
+    trueOf([
+      !(from.isApproved && refuge.isApproved) &&
+        "The treasury has not approved its shares, so nothing moves.",
+      blockage !== undefined && sentence(blockage),
+      isOverdue &&
+        `A move ${isReturning ? "back" : "to the refuge"} is due, and has not happened yet. At most ${formatTokens(edge.dailyCap, token)} move a day.`,
+    ])[0];
 
   return {
     kind: "treasury",
@@ -175,16 +199,16 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
 }
 
 /** One that cannot be read says so, and hides no other. */
-export function readFunds(
+export async function readFunds(
   { hooks }: TimelineConfig,
   tables: Tables,
   deps: DraftDeps,
 ): Promise<FundReading[]> {
   const orUnread = (
-    reading: Promise<FundReading>,
+    reading: Promise<FundReading | null>,
     kind: FundState["kind"],
     subject: string,
-  ): Promise<FundReading> =>
+  ): Promise<FundReading | null> =>
     reading.catch(() => ({
       kind,
       title: `This node could not read ${subject}`,
@@ -192,9 +216,10 @@ export function readFunds(
       ending: "",
     }));
 
-  return Promise.all([
-    ...(hooks?.incentives ?? []).map((gate) =>
-      orUnread(readGate(gate, tables, deps), "rewards", `the incentive gate ${gate}`),
+  const gates = hooks?.incentives ?? [];
+  const readings = await Promise.all([
+    ...gates.map((gate) =>
+      orUnread(readGate(gate, gates, tables, deps), "rewards", `the incentive gate ${gate}`),
     ),
     ...(hooks?.treasury ?? []).flatMap(({ rebalancer, edges }) =>
       edges.map((edgeId) =>
@@ -206,6 +231,7 @@ export function readFunds(
       ),
     ),
   ]);
+  return readings.filter((reading) => reading !== null);
 }
 
 /** An entry from before the block `unbrokenFrom` may be about an earlier time, so it is not named as a cause. */

@@ -46,7 +46,7 @@ async function findConfigurator({ pool, configurators }: Place, at: PinnedRpc): 
   if (found !== undefined) return found;
 
   throw new ReviewError(
-    `The Configurator of the market ${pool} is not known: name it with the option --configurator of propose.`,
+    `The Configurator of the market ${pool} is not known: use a node that calls its steward, or the command propose with --configurator.`,
   );
 }
 

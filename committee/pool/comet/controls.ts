@@ -1,6 +1,7 @@
 import { readViews } from "../../chain/views.ts";
 import { Abi } from "../../lib/calls.ts";
-import { matchCalls } from "../controls.ts";
+import type { Call } from "../../lib/calls.ts";
+import type { Hex } from "../../lib/hex.ts";
 import type { Controls } from "../controls.ts";
 import { cometAbi, settingsAbi } from "./abi.ts";
 import { FINE_PAUSE_EVENTS, readFinePauses } from "./fine-pauses.ts";
@@ -9,6 +10,30 @@ const pauseAbi = new Abi(["function pause(bool, bool, bool, bool, bool)"]);
 
 /** In the order of `pause`. As in `stopOf`, a market without supply is paused, and one without withdrawals is frozen. */
 const FLAGS = ["paused", "transfer-off", "frozen", "liquidation-off"] as const;
+
+/** The places in `pause` that each switch stands for. A freeze stops transfers too, and liquidations go with their sales. */
+const PLACES = { paused: [0], "transfer-off": [1], frozen: [1, 2], "liquidation-off": [3, 4] };
+
+const writePause = (pool: Hex, [supply, transfer, withdraw, absorb, buy]: readonly boolean[]): Call =>
+  pauseAbi
+    .at(pool)
+    .pause(supply === true, transfer === true, withdraw === true, absorb === true, buy === true);
+
+/** Null for any other call. */
+function readPause({ target, data }: Call): boolean[] | null {
+  const sample = writePause(target, []).data;
+  if (data.length < sample.length || !data.startsWith(sample.slice(0, 10))) return null;
+
+  return (
+    data
+      .slice(10, sample.length)
+      .match(/.{64}/g)
+      ?.map((word) => /[^0]/.test(word)) ?? null
+  );
+}
+
+const RESTATED =
+  "Compound v3 sets all five of its pauses in one call, so this proposal sets the others as they are now. That undoes whatever is paused or lifted during the vote.";
 
 export const describeUnpausing = (pool: string): string =>
   `pause(false, false, false, false, false) on the market ${pool}`;
@@ -40,18 +65,37 @@ export const cometControls: Controls = {
         market.isTransferPaused(),
         market.isWithdrawPaused(),
         market.isAbsorbPaused(),
+        market.isBuyPaused(),
       ],
       at,
     );
 
     const set = FLAGS.filter((_, place) => flags[place]);
-    const lifts = [pauseAbi.at(pool).pause(false, false, false, false, false)];
-    const isEndedBy = matchCalls(...lifts);
-
     const coarse = set
       .filter((setting) => setting !== "transfer-off" || !set.includes("frozen"))
-      .map((setting) => ({ asset: pool, setting, calls: [describeUnpausing(pool)], isEndedBy, lifts }));
+      .map((setting) => ({
+        asset: pool,
+        setting,
+        calls: [describeUnpausing(pool)],
+        isEndedBy: (call: Call) =>
+          call.target === pool && readPause(call)?.[FLAGS.indexOf(setting)] === false,
+        lifts: [
+          writePause(
+            pool,
+            flags.map((isSet, place) => isSet && !PLACES[setting].includes(place)),
+          ),
+        ],
+      }));
 
     return [...coarse, ...(await readFinePauses(pool, at))];
+  },
+
+  joinLifts(lifts) {
+    const pauses = lifts.filter((call) => readPause(call) !== null);
+    if (pauses[0] === undefined) return { calls: lifts, warnings: [] };
+
+    const flags = [0, 1, 2, 3, 4].map((place) => pauses.every((call) => readPause(call)?.[place]));
+    const others = lifts.filter((call) => !pauses.includes(call));
+    return { calls: [writePause(pauses[0].target, flags), ...others], warnings: [RESTATED] };
   },
 };

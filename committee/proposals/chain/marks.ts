@@ -39,7 +39,9 @@ export function findMark(log: RawLog, { at, proposal, vote }: GovernorEvent, fie
   if (proposal !== undefined) return { ...locate(proposal.id), stage: "proposed" };
 
   const reason = typeof fields?.["reason"] === "string" ? shorten(fields["reason"]) : "";
-  if (vote !== undefined) return reason === "" ? null : { ...locate(vote.proposalId), vote, reason };
+  // Anybody can cast any number of votes without weight.
+  if (vote !== undefined)
+    return reason === "" || vote.weight === 0n ? null : { ...locate(vote.proposalId), vote, reason };
 
   const [topic = "", first = log.data.slice(0, 66)] = log.topics;
   const stage = STAGES.get(lowerHex(topic));

@@ -44,6 +44,8 @@ export interface Effect {
   readonly isDelegation?: true;
   /** Of the lifting of a freeze: whether the asset's borrowing is switched on afterwards. Absent where nobody knows. */
   readonly isBorrowingOn?: boolean;
+  /** Of a deposit in a vault: the allowance of that very amount which an earlier call gives to the vault. */
+  readonly approved?: Money;
   /** Of an unread call: what only its function's name suggests. */
   readonly guess?: Guess;
   /** Set if the simulation contradicts the call: the value that it read afterwards, or null if it could read none. */
@@ -99,7 +101,21 @@ export function effectsOf(calls: readonly DecodedCall[]): Effect[] {
   const isPayload = ({ kind, to, call }: Effect): boolean =>
     kind === "code" && to === null && call !== null && delegated.has(call);
 
-  return [...[...delegated].map(toDelegation), ...named.filter((effect) => !isPayload(effect))];
+  return [
+    ...[...delegated].map(toDelegation),
+    ...named.filter((effect) => !isPayload(effect)).map(addApproval),
+  ];
+}
+
+/** An ERC-4626 deposit does not name its token. */
+function addApproval(effect: Effect, place: number, all: readonly Effect[]): Effect {
+  const { call, target } = effect;
+  const { kind, to, money } = all[place - 1] ?? {};
+  const isApproved = kind === "approval" && to === target && money?.amount === call?.args?.[0];
+
+  return call?.signature === "deposit(uint256,address)" && isApproved && money
+    ? { ...effect, approved: money }
+    : effect;
 }
 
 /** The contract that a call changes. The code stands in for an executor whose address the calls do not tell. */

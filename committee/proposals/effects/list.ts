@@ -114,7 +114,8 @@ function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapsho
 }
 
 /** Why the size of an amount cannot be judged; undefined where it can, or there is none. */
-function explainUnmeasured({ kind, call, what = "", before, after }: Effect): string | undefined {
+function explainUnmeasured({ kind, call, what = "", before, after, approved }: Effect): string | undefined {
+  if (approved !== undefined) return "nothing says whether that vault pays them back";
   if (PARAMETERS[what]?.isAmount && before === undefined && (after ?? 0n) > 1n)
     return "its present value was not read, so the size of the change is not known";
 

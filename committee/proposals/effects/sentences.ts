@@ -115,6 +115,8 @@ function describeHere(effect: Effect, words: Vocabulary): string {
     return `leaves the LTV of ${subject ?? ""} at 0 %, so it still backs no new loans${effect.what === "parkedLtv" ? ": its old LTV stays parked" : " there"}`;
   if (effect.isDelegation && call !== null)
     return `runs the code of ${call.target} with the rights and the storage of ${nameChanged(call)}`;
+  if (effect.approved !== undefined && call !== null)
+    return `deposits the approved ${amountOf(effect.approved, words, call.isRemote)} in ${effect.target} for ${typeof call.args?.[1] === "string" ? call.args[1] : NOT_KNOWN}`;
   // A payment of ether that comes with a call is not what the call's function does.
   const own = call && (call.value === 0n || effect.money?.token !== ETHER) ? fromTemplate(call) : null;
   if (own !== null && !own.startsWith(",")) return own;
@@ -139,6 +141,11 @@ function describeByKind(effect: Effect, words: Vocabulary, namesFunction: boolea
     if (kind === "mint") return `creates ${amount} for ${to}`;
     if (kind === "approval") return `lets ${to} take ${amount}`;
     if (kind === "deposit") return `pays ${amount} into ${target}${effect.to === null ? "" : `, for ${to}`}`;
+    if (
+      money.token !== ETHER &&
+      /^(?:withdraw|redeem)\(uint256,address,address\)$/.test(call?.signature ?? "")
+    )
+      return `redeems ${amount}, and sends what they are worth to ${to}`;
     return `sends ${amount}${span} to ${effect.to ?? (call?.args ? "the caller" : to)}`;
   }
   return describePower(effect, to, by);

@@ -51,6 +51,8 @@ const schema = z.object({
     })
     .optional(),
   feeds: z.record(z.string(), z.string()).optional(),
+  incentives: z.array(z.string()).optional(),
+  treasury: z.array(z.object({ rebalancer: z.string(), edges: z.array(z.string()) })).optional(),
   /** Only a gate without a pool records its signers. */
   members: z.array(z.string()).optional(),
 });

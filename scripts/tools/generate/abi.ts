@@ -48,7 +48,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "gateAbi",
     "AaveIncentiveGate",
-    "EmissionResumed EmissionSet EmissionSuspended asset calmRounds dao dwell emission emissionManager follow marketId oracle policy reward setEmission suspended word",
+    "EmissionResumed EmissionSet EmissionSuspended asset calmRounds dao dwell emission emissionManager eventHash follow marketId oracle policy reward setEmission suspended word",
   ],
   ["gateRoundsAbi", "AaveIncentiveGate", "RoundCounted"],
   ["stakingGateAbi", "StakingRewardsGate", "NoEmission PeriodRunning NotEnoughRewards distributor release"],

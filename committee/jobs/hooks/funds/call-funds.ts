@@ -36,12 +36,12 @@ export const listFundSubjects = (
 ): Subject[] => [
   ...incentives.map((gate) => ({
     name: `The incentive gate ${gate}`,
-    findDue: () => findGateDue(gate, deps),
+    findDue: () => findGateDue(gate, incentives, deps),
   })),
   ...treasury.flatMap(({ rebalancer, edges }) =>
     edges.map((edgeId) => ({
       name: `The treasury's edge ${edgeId.slice(0, 10)}`,
-      findDue: () => findEdgeDue(rebalancer, edgeId, deps),
+      findDue: () => findEdgeDue(rebalancer, edgeId, edges, deps),
     })),
   ),
 ];

@@ -1,7 +1,8 @@
 // What an incentive gate or an edge of the treasury needs now. A simulation decides, so no call is made in vain.
+import { keccak256, toBeHex } from "ethers";
 import { readAllLogs, topicOf } from "../../../chain/logs.ts";
 import type { Rpc } from "../../../chain/rpc.ts";
-import { toBeHex } from "ethers";
+import { describeBlockage, distributorAbi, listLimitViews } from "../../../drafts/funds.ts";
 import { gateAbi, gateRoundsAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../../lib/abi.ts";
 import type { Call, View } from "../../../lib/calls.ts";
 import type { Hex } from "../../../lib/hex.ts";
@@ -36,7 +37,44 @@ export const REASON = {
 
 const UNREAD: Due = { problem: "it does not answer" };
 
-export async function findGateDue(address: Hex, deps: FundDeps): Promise<Due> {
+/** Who has the say over a gate's rewards, and whether its market still has the event that the gate was made for. */
+async function readStanding(address: Hex, deps: FundDeps) {
+  const gate = gateAbi.at(address);
+  const [manager, reward, distributor, oracle, marketId, eventHash] = await readPending(
+    [
+      gate.emissionManager(),
+      gate.reward(),
+      stakingGateAbi.at(address).distributor(),
+      gate.oracle(),
+      gate.marketId(),
+      gate.eventHash(),
+    ],
+    deps,
+  );
+  const adminView =
+    distributor === null
+      ? manager && reward && distributorAbi.at(manager).getEmissionAdmin(reward)
+      : distributorAbi.at(distributor).rewardsDistribution();
+  if (adminView === null || oracle === null || marketId === null) return null;
+
+  const results = await simulate([adminView, oracleAbi.at(oracle).marketOf(marketId)], deps);
+  const [admin] = decodeAnswers([adminView], results.slice(0, 1));
+  const market = results[1];
+
+  return admin && { admin, hasEvent: market?.ok === true && keccak256(market.data) === eventHash };
+}
+
+/** @param listed all gates that the node calls, of which one may take another's place */
+export async function findGateDue(address: Hex, listed: readonly Hex[], deps: FundDeps): Promise<Due> {
+  const standing = await readStanding(address, deps);
+  if (standing === null) return UNREAD;
+  if (standing.admin !== address)
+    return listed.includes(standing.admin)
+      ? {}
+      : { problem: "it is not the admin of its rewards: make it that, or run config for the gate that is" };
+  if (!standing.hasEvent)
+    return { problem: "its market has another event by now: run deploy for a new gate, and then config" };
+
   const gate = gateAbi.at(address);
   const views = [
     gate.word(),
@@ -50,8 +88,7 @@ export async function findGateDue(address: Hex, deps: FundDeps): Promise<Due> {
   const [word, wasSuspended, before, , isSuspended, after] = decodeAnswers([...views], results);
 
   if (word === null || before === null || after === null) return UNREAD;
-  if (results[3]?.ok !== true)
-    return { problem: "it cannot switch its rewards: check that it is their admin" };
+  if (results[3]?.ok !== true) return { problem: "it cannot switch its rewards" };
 
   // After a round that nobody counted, the row begins anew, and a row of one then looks unchanged.
   const mayBeginAnew = isSuspended === true && word === WORD.calm && before === 1n && after === 1n;
@@ -106,7 +143,13 @@ const BROKEN = new Map<bigint, string>([
 /** A vault may promise more than it can pay out, so smaller parts are tried too. */
 const PARTS = [2n, 4n, 8n, 16n];
 
-export async function findEdgeDue(address: Hex, edgeId: Hex, deps: FundDeps): Promise<Due> {
+/** @param listed all edges of this rebalancer */
+export async function findEdgeDue(
+  address: Hex,
+  edgeId: Hex,
+  listed: readonly Hex[],
+  deps: FundDeps,
+): Promise<Due> {
   const rebalancer = rebalancerAbi.at(address);
   // With no shares, this counts the round and moves nothing.
   const count = rebalancer.rebalanceUpTo(edgeId, 0);
@@ -123,19 +166,32 @@ export async function findEdgeDue(address: Hex, edgeId: Hex, deps: FundDeps): Pr
 
   const broken = BROKEN.get(preview.reason);
   if (broken !== undefined) return { problem: broken };
+  if (preview.reason === REASON.halted) return {};
 
   const [, after] = await readPending([count, rebalancer.stateOf(edgeId)], deps);
   if (after === null) return UNREAD;
 
   const isLeaving = after.highRow > 0n;
-  if (!isLeaving && (after.calmRow === 0n || after.outstanding === 0n)) return {};
+  if (!isLeaving && (after.calmRow === 0n || after.outstanding === 0n)) {
+    // The DAO should learn before a crash that nothing could move in it.
+    const limits = await readPending([...listLimitViews(edge.from, edge.refuge, holder)], deps);
+    const problem = limits[1] === 0n ? undefined : describeBlockage(limits, edge.minMove);
+
+    return problem === undefined ? {} : { problem };
+  }
 
   const source = isLeaving ? edge.from : edge.refuge;
   const held = await readHeld(source, holder, isLeaving ? null : after.outstanding, deps);
-  if (held !== null && held.assets < edge.minMove) return {};
 
   // A round that is not counted breaks the row, so it is counted even while the funds cannot move.
   const counting = after.lastRound > before.lastRound ? { call: count } : {};
+  if (held !== null && held.assets < edge.minMove) {
+    const others = listed.filter((id) => id !== edgeId).map((id) => rebalancer.edgeOf(id));
+    const siblings = others.length === 0 ? [] : await readPending(others, deps);
+    const mayBeRefilled = siblings.some((one) => one === null || [one.from, one.refuge].includes(source));
+
+    return mayBeRefilled ? counting : {};
+  }
   if (preview.reason === REASON.noReference || held === null)
     return { ...counting, problem: "a vault does not tell what its shares are worth, so nothing moves" };
   if (preview.reason !== REASON.none) return counting;

@@ -28,6 +28,8 @@ export interface PlannedGate {
   readonly marketId: string;
   /** Gives it the say over the rewards. */
   readonly grant: Step;
+  /** Set until it has that. */
+  readonly isNew: boolean;
   /** What the reviewers should know until it has that, a sentence each. */
   readonly advice: readonly string[];
 }
@@ -115,8 +117,9 @@ export async function planGate(
   );
 
   const admin = await kind.readAdmin();
-  const advice = admin === address ? [] : [kind.advice, ...(await warnOfEarlierGate(plan, key, admin))];
-  return { name, id, address, marketId, grant: { ...grant, needsListing: true }, advice };
+  const isNew = admin !== address;
+  const advice = isNew ? [kind.advice, ...(await warnOfEarlierGate(plan, key, admin))] : [];
+  return { name, id, address, marketId, grant: { ...grant, needsListing: true }, isNew, advice };
 }
 
 async function warnOfEarlierGate(plan: Plan, key: string, admin: string): Promise<string[]> {

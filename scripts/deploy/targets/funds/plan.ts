@@ -20,6 +20,8 @@ type Input = Pick<MarketInput, "market" | "parameters" | "brake"> & {
 export interface Funds {
   readonly gates: readonly PlannedGate[];
   readonly rebalancers: readonly PlannedRebalancer[];
+  /** What the reviewers should know, a sentence each. */
+  readonly advice: readonly string[];
   /** The calls that take the rights of others than Breakwater's timelock. */
   readonly grants: readonly Step[];
   /** What that timelock does in a first deployment. */
@@ -31,8 +33,8 @@ export interface Funds {
 
 const CALL_GAS = 150_000;
 
-/** The names in the record of the contracts that these sections create. */
-export const FUND_CONTRACT = /(?:IncentiveGate|TreasuryRebalancer)$/;
+const RUN_CONFIG =
+  "Nodes call only the gates and edges that their node.json lists. Once the new ones are created, every member must run config again.";
 
 function toBatches(calls: readonly Call[]): Batch[] {
   const title = "Set up the incentive gates and the treasury";
@@ -65,6 +67,7 @@ export async function planFunds(
   }
   if (gates.length + rebalancers.length === 0) return null;
 
+  const parts = [...gates, ...rebalancers];
   const grants = [...gates.map(({ grant }) => grant), ...rebalancers.flatMap((one) => one.grants)];
   const ofTimelock = grants.filter(({ by }) => by === addressOf(timelock));
 
@@ -76,6 +79,10 @@ export async function planFunds(
   return {
     gates,
     rebalancers,
+    advice: [
+      ...parts.flatMap(({ advice }) => advice),
+      ...(parts.some(({ isNew }) => isNew) ? [RUN_CONFIG] : []),
+    ],
     grants: grants.filter((grant) => !ofTimelock.includes(grant)),
     batches: toBatches([...rebalancers.flatMap(({ setup }) => setup), ...ofTimelock.map(toCall)]),
 
@@ -93,7 +100,11 @@ export async function planFunds(
       );
       const ofGrants = (await openSteps(grants)).map(({ title }) => `"${title}" is not done`);
 
-      return [...(await Promise.all(ofRebalancers)).flat(), ...ofGrants];
+      return [
+        ...(await Promise.all(ofRebalancers)).flat(),
+        ...rebalancers.flatMap(({ blockages }) => blockages),
+        ...ofGrants,
+      ];
     },
   };
 }

@@ -1,6 +1,8 @@
 // The rebalancers that move a treasury's funds between vaults.
 import { AbiCoder, MaxUint256, dataSlice, getAddress, keccak256 } from "ethers";
 import type { BaseContract } from "ethers";
+import { describeBlockage, listLimitViews } from "../../../../committee/drafts/funds.ts";
+import { rebalancerAbi } from "../../../../committee/lib/abi.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../../committee/lib/token.ts";
 import type { TreasuryRebalancer } from "../../../../types/ethers-contracts/index.ts";
 import type { EventsOf } from "../../../protocols/deploy.ts";
@@ -18,6 +20,14 @@ export interface PlannedRebalancer {
   readonly symbol: string;
   readonly address: string;
   readonly edgeIds: readonly string[];
+  /** Set while one of its edges is not on the chain. */
+  readonly isNew: boolean;
+  /** A contract's holder is fixed. */
+  readonly isOfOtherHolder: boolean;
+  /** The edges along which nothing could move now. */
+  readonly blockages: readonly string[];
+  /** What the reviewers should know, a sentence each. */
+  readonly advice: readonly string[];
   /** The holder's approvals of its shares. */
   readonly grants: readonly Step[];
   /** What the timelock has to call on a new contract. */
@@ -102,6 +112,37 @@ function planApproval(plan: Plan, vault: string, holder: string, spender: string
   return grantOf([title, reason], holder, shares.approve(spender, MaxUint256), isApproved);
 }
 
+async function listBlockages(
+  plan: Plan,
+  key: string,
+  edges: readonly Edge[],
+  holder: string,
+): Promise<string[]> {
+  const found = edges.map(async ({ from, refuge, minMove }, place) => {
+    const limits = await Promise.all(
+      listLimitViews(from, refuge, holder).map((view) => answerOf(plan, view)),
+    );
+    const blockage = describeBlockage(limits, minMove);
+
+    return blockage === undefined
+      ? []
+      : [`${key}.edges.${place}: ${blockage}. Name another vault if that lasts`];
+  });
+
+  return (await Promise.all(found)).flat();
+}
+
+async function warnOfEmptyHolder(
+  plan: Plan,
+  key: string,
+  vaults: readonly string[],
+  holder: string,
+): Promise<string[]> {
+  const held = await Promise.all(vaults.map((vault) => answerOf(plan, tokenAbi.at(vault).balanceOf(holder))));
+
+  return held.some(Boolean) ? [] : [`${holder} has no shares of the vaults of ${key}: check ${key}.holder.`];
+}
+
 export async function planRebalancer(
   plan: Plan,
   symbol: string,
@@ -120,18 +161,28 @@ export async function planRebalancer(
   const contract = plan.create("TreasuryRebalancer", [oracle, holder, token, totalCap, timelock, brake], id);
   const address = addressOf(contract);
 
+  const key = `treasury.${symbol}`;
+  const edgeIds = edges.map(identifyEdge);
+  const live = rebalancerAbi.at(address);
+  const liveHolder = await answerOf(plan, live.treasury());
+  const states = await Promise.all(edgeIds.map((edgeId) => answerOf(plan, live.stateOf(edgeId))));
+  const blockages = await listBlockages(plan, key, edges, holder);
+
   return {
     id,
     symbol,
     address,
-    edgeIds: edges.map(identifyEdge),
+    edgeIds,
+    isNew: states.some((state) => state?.enabled !== true),
+    isOfOtherHolder: liveHolder !== null && liveHolder !== holder.toLowerCase(),
+    blockages,
+    advice: [...blockages.map((one) => `${one}.`), ...(await warnOfEmptyHolder(plan, key, vaults, holder))],
     grants: vaults.map((vault) => planApproval(plan, vault, holder, address, id)),
     setup: [
       ...vaults.map((vault) => callOf(contract, "approveVault", [vault])),
       ...edges.map((edge) => callOf(contract, "setEdge", [edge])),
     ],
     compare: async (eventsOf) => [
-      ...differencesOf(holder, await contract.treasury(), "holder").map((difference) => ({ difference })),
       ...differencesOf(totalCap, (await contract.totalCap()).dailyCap, "dailyCap").map((difference) => ({
         difference,
         call: callOf(contract, "setTotalCap", [totalCap]),

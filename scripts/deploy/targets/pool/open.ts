@@ -1,4 +1,4 @@
-import { getAddress } from "ethers";
+import { ZeroHash, getAddress } from "ethers";
 import type { NetworkParameters } from "../../network-parameters.ts";
 import type { Chain } from "../../engine/chain.ts";
 import { onOwnProtocol } from "../own-lender/protocol.ts";
@@ -6,7 +6,7 @@ import { planOnProtocol } from "./plan.ts";
 import type { AnyBreakwater } from "./plan.ts";
 import { openCanceller } from "../gate/canceller/open.ts";
 import { openGovernance } from "./governor.ts";
-import { FUND_CONTRACT } from "../funds/plan.ts";
+import { readRetired } from "../funds/retired.ts";
 import { EVENT_COPY } from "./score-feeds.ts";
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "../../network-parameters.ts";
@@ -122,12 +122,7 @@ export const openDeployment = async (
   plan.steps.push(...revocations.map((step): Step => ({ ...step, kind: "role" })));
 
   const { notices } = reviewed;
-  const dropped = Object.entries(known)
-    .filter(([id]) => isLive && FUND_CONTRACT.test(id) && plan.contracts.every((one) => one.id !== id))
-    .map(
-      ([id, { address }]) =>
-        `The file no longer has ${id} (${address}), which keeps its rights, and which anybody can call: have the DAO take them back.`,
-    );
+  const { notices: dropped } = await readRetired(plan, breakwater.funds, record);
   const listGateNotices = async (): Promise<readonly string[]> => [
     ...(ofGovernor?.warnings ?? []),
     ...((await gate?.listNotices()) ?? []),
@@ -147,7 +142,7 @@ export const openDeployment = async (
     hasNewSuccessors: namesAnyOf(record, standing.former),
     revocations,
     notices,
-    /** Gates and rebalancers that the record has, and the file lacks, a sentence each. */
+    /** Gates and edges that the file lacks, and that still have rights or funds, a sentence each. */
     dropped,
     /** The quorums of the gate in votes, as sentences. */
     quorums: [...(ofGovernor?.quorums ?? []), ...(gate?.quorums ?? [])],
@@ -157,7 +152,7 @@ export const openDeployment = async (
     advice: async () => [
       ...(await protocol.advice()),
       ...(governed?.notices ?? []),
-      ...(breakwater.funds?.gates.flatMap((one) => one.advice) ?? []),
+      ...(breakwater.funds?.advice ?? []),
       ...dropped,
       ...(await listGateNotices()),
       ...(governed && protocol.admin !== deployer
@@ -213,10 +208,10 @@ async function adviseOnVotes(
   ];
 }
 
-/** A market whose event changes gets a new score feed, and new incentive gates. */
+/** A market whose event changes gets a new score feed and new incentive gates, and another holder a new rebalancer. */
 async function listOutdatedCopies(
   plan: Plan,
-  { markets, pools, forecasts, eventCopies }: AnyBreakwater,
+  { markets, pools, forecasts, eventCopies, funds }: AnyBreakwater,
 ): Promise<Readonly<Record<string, RenewedContract>>> {
   const salts = new Map(
     [...markets, ...pools, ...forecasts].map((one) => [one.marketId, eventHashOf(one.event)]),
@@ -231,5 +226,8 @@ async function listOutdatedCopies(
     )
       outdated[id] = { salt };
   }
+
+  for (const { id, isOfOtherHolder } of funds?.rebalancers ?? [])
+    if (isOfOtherHolder) outdated[id] = { salt: ZeroHash };
   return outdated;
 }

@@ -1,6 +1,7 @@
 import type { Provider } from "ethers";
 import type { OwnBreakwater } from "./plan.ts";
 import type { LendingMarket } from "./core.ts";
+import { readRetired } from "../funds/retired.ts";
 import { findOwnMulticall } from "../../test-chain/setup.ts";
 import type { OpenDeployment } from "./open.ts";
 import { findFromBlock, readRecord, toCancellerKeys, writeRecord } from "../../engine/record.ts";
@@ -57,16 +58,6 @@ function proposalsOf(
   return { proposals: { oracle, governors: [{ governor, name, fromBlock, tokens, ...ofCanceller }] } };
 }
 
-/** What a node has to know of the incentive gates and the treasury, in the form of `hooks` in node.json. */
-function describeFunds({ funds }: OwnBreakwater): object {
-  if (funds === null) return {};
-
-  return {
-    incentives: funds.gates.map(({ address }) => address),
-    treasury: funds.rebalancers.map(({ address, edgeIds }) => ({ rebalancer: address, edges: edgeIds })),
-  };
-}
-
 /** Earlier releases advised to add these feeds to the record by hand, so those that it has stay. */
 function listModelFeeds(
   { parameters, protocol }: Recorded["input"],
@@ -97,6 +88,7 @@ export const record = async ({
   );
   const since = fromBlock ?? (await findFromBlock(folder, chain));
   const multicall = await findOwnMulticall(chain.provider);
+  const before = readRecord(folder, chain.chainId);
   writeRecord(
     folder,
     plan,
@@ -106,13 +98,13 @@ export const record = async ({
       deployer,
       fromBlock: since,
       ...(multicall !== undefined && { multicall }),
-      feeds: { ...listModelFeeds(input, readRecord(folder, chain.chainId)?.feeds), ...input.protocol.feeds },
+      feeds: { ...listModelFeeds(input, before?.feeds), ...input.protocol.feeds },
       historyMarkets: breakwater.markets
         .filter(({ symbol }) => input.parameters.history?.includes(symbol))
         .map(({ marketId }) => marketId),
       ...poolsOf(input, breakwater),
       ...proposalsOf(input, breakwater, since),
-      ...describeFunds(breakwater),
+      ...(await readRetired(plan, breakwater.funds, before)).recorded,
       ...(seconds.length > 0 && { secondPrices: Object.fromEntries(seconds) as object }),
     },
     isLive,

@@ -1,10 +1,12 @@
 import { expect } from "chai";
+import { toBeHex } from "ethers";
 import { network } from "hardhat";
 import { callFunds } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import type { FundContracts } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { FUND_GAS } from "../../../../committee/node/bill/gas.ts";
-import { STATUS } from "../../../fixtures/aScore.ts";
+import { STATUS, aScore } from "../../../fixtures/aScore.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { aHookCallerOn } from "../../../fixtures/committee/aHookCaller.ts";
 import {
   DAY,
@@ -14,6 +16,7 @@ import {
   deployStakingIncentives,
 } from "../../../fixtures/deployIncentives.ts";
 import { HOUR, POLICY, UNIT, deployRebalancer } from "../../../fixtures/deployRebalancer.ts";
+import { aTimelineReader } from "../../page/timeline/aTimelineReader.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -56,6 +59,16 @@ async function aRoundOf(contracts: FundContracts, ...scores: readonly Score[]) {
   };
 }
 
+async function readMarkets(hooks: FundContracts) {
+  const timeline = await aTimelineReader(connection, { hooks });
+  await timeline.read();
+  await eventually("the funds", async () => (await timeline.ask()).funds != null);
+
+  const { funds } = await timeline.ask();
+  await timeline.close();
+  return funds!;
+}
+
 const expectBilled = ([gas]: readonly number[], billed: number): void => {
   expect(gas).to.be.within(0.5 * billed, billed);
 };
@@ -94,9 +107,27 @@ describe("The nodes' calls of an incentive gate", () => {
     const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
     await manager.setEmissionAdmin(reward, dao);
 
-    const { acts, problems } = await play(HIGH);
-    expect(acts).to.deep.equal([]);
-    expect(problems.join()).to.contain("check that it is their admin");
+    for (const bps of [CALM, HIGH]) {
+      const { acts, problems } = await play(bps);
+      expect(acts).to.deep.equal([]);
+      expect(problems.join()).to.contain("it is not the admin of its rewards");
+    }
+  });
+
+  it("are missed aloud, already in calm, once the gate's market has another event", async () => {
+    const { gate, score, scripted, market } = await deployAaveIncentives(connection);
+    const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
+    await scripted.list({ ...market, horizon: 72 * HOUR });
+
+    expect((await play(CALM)).problems.join()).to.contain("its market has another event");
+  });
+
+  it("are shown as due on Markets until somebody makes them", async () => {
+    const { gate, score } = await deployAaveIncentives(connection);
+    await score(HIGH);
+
+    const [shown] = await readMarkets({ incentives: [addressOf(gate)] });
+    expect([shown!.isUnusual, shown!.ending.startsWith("They are due to stop")]).to.deep.equal([true, true]);
   });
 
   it("begin one period of a staking contract at a time, and none while the score is high", async () => {
@@ -130,6 +161,60 @@ describe("The nodes' calls of the treasury", () => {
     for (let round = 0; round < POLICY.calmDwell; round++) await play(CALM);
     expect(await treasury.from.totalAssets()).to.equal(1_000n * UNIT);
     expect(await play(CALM)).to.deep.include({ acts: [], problems: [] });
+  });
+
+  it("are missed aloud, already in calm, where a vault allows no move", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const hooks = { treasury: [listEdge(treasury)] };
+    const play = await aRoundOf(hooks, treasury.score);
+    await play(CALM);
+    expect((await readMarkets(hooks))[0]).to.include({ isUnusual: false });
+
+    await treasury.from.setLimits(0, 0);
+
+    expect((await play(CALM)).problems.join()).to.contain("maxRedeem is 0");
+    expect((await readMarkets(hooks))[0]!.ending).to.contain("maxRedeem is 0");
+  });
+
+  it("are shown as due on Markets while a vault refuses them", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const hooks = { treasury: [listEdge(treasury)] };
+    const play = await aRoundOf(hooks, treasury.score);
+    await treasury.from.setFault(FAULTS["refuses to move"]);
+
+    for (const bps of [HIGH, HIGH]) await play(bps);
+
+    const [shown] = await readMarkets(hooks);
+    expect([shown!.isUnusual, shown!.ending.includes("is due, and has not happened")]).to.deep.equal([
+      true,
+      true,
+    ]);
+  });
+
+  it("keep funds out of a vault whose second score is high, also when the first has calmed", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const { scripted, asDao, edge } = treasury;
+    const market = { ...treasury.market, subject: toBeHex(1, 32) };
+    const marketId = await scripted.list.staticCall(market);
+    const dailyCap = 100_000n * UNIT;
+    const second = { ...edge, marketId, dailyCap, dwell: 6, calmDwell: 6 };
+    await scripted.list(market);
+    await asDao.setTotalCap(dailyCap);
+    await asDao.setEdge({ ...edge, dailyCap });
+    const edges = [treasury.edgeId, await asDao.setEdge.staticCall(second)].map(lowerHex);
+    await asDao.setEdge(second);
+
+    const play = await aRoundOf({ treasury: [{ ...listEdge(treasury), edges }] }, async (bps) => {
+      const round = await treasury.score(bps);
+      const observedAt = await networkHelpers.time.latest();
+      await scripted.set(marketId, aScore({ score: HIGH, round, observedAt }), STATUS.fresh);
+      return round;
+    });
+
+    for (let round = 1; round <= 14; round++) {
+      await play(round <= 7 ? HIGH : CALM);
+      if (round > 6) expect(await treasury.from.totalAssets(), `round ${round}`).to.be.below(UNIT);
+    }
   });
 
   for (const [words, fault] of Object.entries(FAULTS))

@@ -45,6 +45,8 @@ describe("The previews of a node", function () {
     [{ lines: ["> One\nfreeze WETH"] }, "must be one line"],
     [{ lines: Array<string>(41).fill("freeze WETH") }, "split the proposal"],
     [{ calls: "[{" }, "The file of calls"],
+    [{ calls: JSON.stringify(Array<object>(20_000).fill({})) }, "too many for a preview"],
+    [{ lines: [`pay 1 ETH to ${PAYEE}`, "> only if WETH's score is below 30 %"] }, "Change 2 begins with"],
     [{ calls: CALLS, account: "me" }, "account must be an address"],
     [{ calls: CALLS, governor: PAYEE }, "does not follow that governor"],
   ];
@@ -53,6 +55,7 @@ describe("The previews of a node", function () {
     const before = requests;
 
     for (const [form, sentence] of FAULTS) {
+      page.wait();
       const answer = await page.post(page.toBody(form));
       expect(
         [answer.status, ((await answer.json()) as { error: string }).error.includes(sentence)],
@@ -60,6 +63,19 @@ describe("The previews of a node", function () {
       ).to.deep.equal([400, true]);
     }
     expect([(await page.post("{")).status, requests]).to.deep.equal([400, before]);
+  });
+
+  it("count a refused draft against the rate", async () => {
+    const statuses: number[] = [];
+    for (let i = 0; i < 11; i++) statuses.push((await page.post(page.toBody({}))).status);
+
+    expect(statuses).to.deep.equal([...Array<number>(10).fill(400), 429]);
+  });
+
+  it("warn of ether that the treasury lacks", async () => {
+    const { vote } = await page.preview({ lines: [`pay 1,000,000 ETH to ${PAYEE}`] });
+
+    expect(vote.warnings!.join()).to.contain("It sends 1,000,000 ether, and the treasury holds");
   });
 
   it("take no change from the text", async () => {

@@ -1,0 +1,112 @@
+// Whether calls reopen an asset whose price is in doubt. The proposer is told, and so are the voters.
+import type { PinnedRpc } from "../../chain/rpc.ts";
+import { openPool } from "../../drafts/pool-calls.ts";
+import type { ListedAsset } from "../../drafts/pool-calls.ts";
+import { listDoubts } from "../../jobs/tripwires/types.ts";
+import type { TripwiresState } from "../../jobs/tripwires/types.ts";
+import type { Call } from "../../lib/calls.ts";
+import { lowerHex } from "../../lib/hex.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { printable } from "../../lib/words.ts";
+import { matchCalls } from "../../pool/controls.ts";
+import type { VoteState } from "../types.ts";
+import { listNamedAssets } from "./choices.ts";
+import type { VisitedDaos } from "./daos.ts";
+
+/** The pool's own address stands for all of its assets. */
+export interface PoolAsset extends ListedAsset {
+  readonly pool: Hex;
+}
+
+interface Stop extends PoolAsset {
+  readonly isEndedBy: (call: Call) => boolean;
+}
+
+/** What is stopped in the node's pools now. */
+export async function readStops({ deps }: VisitedDaos, at: PinnedRpc): Promise<Stop[]> {
+  const stops = (deps.config.pools ?? []).map(async (config) => {
+    const { address: pool, protocol, assets } = await openPool(config.pool, listNamedAssets(config), at);
+    const addresses = assets.map(({ asset }) => asset);
+    const switches = (await protocol.controls?.readSwitches(pool, at, addresses)) ?? [];
+
+    return switches
+      .flatMap((one) => [one, ...(one.included ?? [])])
+      .map(({ asset, isEndedBy, lifts = [] }) => ({
+        pool,
+        asset,
+        name: assets.find((one) => one.asset === asset)?.name ?? "the pool",
+        isEndedBy: isEndedBy ?? matchCalls(...lifts),
+      }));
+  });
+
+  return (await Promise.all(stops)).flat();
+}
+
+export const listReopened = (stops: readonly Stop[], { calls }: VoteState): PoolAsset[] =>
+  stops.filter(({ isEndedBy }) =>
+    calls.some(
+      ({ target, data }) => data !== null && isEndedBy({ target: lowerHex(target), data: lowerHex(data) }),
+    ),
+  );
+
+const formatPrice = (usd: number): string =>
+  `USD ${usd.toLocaleString("en-US", { maximumSignificantDigits: 4 })}`;
+
+const HARM = "Once it is reopened, anybody can borrow at that price.";
+
+function warnOfAsset(
+  { pool, asset, name: symbol }: PoolAsset,
+  tripwires: TripwiresState | undefined,
+): string[] {
+  const name = printable(symbol);
+  const doubt = (tripwires === undefined ? [] : listDoubts(tripwires)).find(
+    (one) => one.pool === pool && (one.asset === asset || one.blindAssets?.includes(asset)),
+  );
+  const prices = doubt?.asset === asset ? doubt.prices : undefined;
+
+  if (prices !== undefined)
+    return [
+      `The price of ${name} is still wrong: the pool takes ${formatPrice(prices.poolUsd)}, against ${formatPrice(prices.referenceUsd)} elsewhere. ${HARM}`,
+    ];
+  if (doubt !== undefined)
+    return [`An alert on ${name} is still open, so its price may still be wrong. ${HARM}`];
+
+  const own = tripwires?.assets.find((one) => one.pool === pool && one.asset === asset);
+  const isJudged =
+    own !== undefined && !(own.isBlind ?? own.secondPrices === 0) && own.hasLostSources !== true;
+  return isJudged
+    ? []
+    : [`This node cannot tell whether the pool's price of ${name} is right: check it before the vote.`];
+}
+
+export function warnOfReopening(
+  reopened: readonly PoolAsset[],
+  tripwires: TripwiresState | undefined,
+): string[] {
+  const assets = reopened.flatMap((one) => {
+    const ofPool = tripwires?.assets.filter(({ pool }) => pool === one.pool && pool === one.asset) ?? [];
+    return ofPool.length > 0 ? ofPool : [one];
+  });
+
+  return [...new Set(assets.flatMap((one) => warnOfAsset(one, tripwires)))];
+}
+
+const UNDER_WAY: readonly string[] = ["pending", "active", "succeeded", "queued"];
+const KEPT_MS = 10_000;
+
+/** Never waits for the chain, so a warning comes with the next answer after the stops have been read. */
+export function createVoteWarner(daos: VisitedDaos): (vote: VoteState) => VoteState {
+  const read = daos.share(KEPT_MS, (_, at) => readStops(daos, at));
+  let stops: readonly Stop[] = [];
+
+  return (vote) => {
+    if (!UNDER_WAY.includes(vote.state)) return vote;
+
+    read().then(
+      (found) => (stops = found),
+      () => undefined,
+    );
+    const found = warnOfReopening(listReopened(stops, vote), daos.deps.tripwires?.());
+    return found.length === 0 ? vote : { ...vote, warnings: [...found, ...(vote.warnings ?? [])] };
+  };
+}
