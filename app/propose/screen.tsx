@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { chooseReopening } from "../../committee/drafts/lines.ts";
 import type { Choices } from "../../committee/page/propose/types.ts";
 import type { TimelineState } from "../../committee/page/timeline/types.ts";
 import { ask, useRoute, wordsOf } from "../feeds.ts";
@@ -42,11 +43,7 @@ export function ProposeScreen({ id, ...shown }: Shown & { readonly id: string })
 function Reopening({ pool, asset }: Readonly<Record<"pool" | "asset", string>>) {
   const { answer, trouble } = useRoute<TimelineState>("/api/timeline?limit=1");
   const { restrictions = null, completeSince = null } = answer ?? {};
-  const own = restrictions?.filter(
-    (one) => one.pool === pool && [asset, pool].includes(one.asset) && one.ending.proposal,
-  );
-  const proposal = (own?.find((one) => one.asset === asset && one.kind === "frozen") ?? own?.[0])?.ending
-    .proposal;
+  const proposal = chooseReopening(restrictions ?? [], pool, asset);
 
   useEffect(() => {
     // Until then, the node does not know the values from before the freeze.
@@ -56,7 +53,7 @@ function Reopening({ pool, asset }: Readonly<Record<"pool" | "asset", string>>) 
 
   return (
     <p role="status">
-      {own?.length === 0
+      {restrictions !== null && proposal === undefined
         ? "Nothing is stopped there now."
         : (trouble ?? "The node is reading what was stopped.")}{" "}
       <a href="#/propose">Open an empty form</a>

@@ -27,8 +27,6 @@ interface Plan extends Calls {
   /** What must be true afterwards. */
   readonly expected: readonly Expectation[];
   readonly warnings: readonly string[];
-  /** The assets that it reopens. The pool's own address stands for all of them. */
-  readonly reopened: readonly ListedAsset[];
 }
 
 /** What a proposal has besides its changes of a pool, and what those need. */
@@ -136,10 +134,6 @@ export async function callsFor(
       ...ofFunds.flatMap(({ warnings }) => warnings),
       ...warnOfFile(others),
     ],
-    reopened:
-      ofPool?.reopened.map(
-        (asset) => pool?.assets.find((one) => one.asset === asset) ?? { asset, name: "the pool" },
-      ) ?? [],
   };
 }
 

@@ -5,7 +5,7 @@ import { readOptionalViews, readView, readViews } from "../chain/views.ts";
 import { gateAbi, stakingGateAbi } from "../lib/abi.ts";
 import { Abi } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import { tokenAbi, tokenVaultAbi } from "../lib/token.ts";
+import { tokenAbi } from "../lib/token.ts";
 import { printable } from "../lib/words.ts";
 import { readSymbol } from "../pool/symbols.ts";
 
@@ -87,25 +87,4 @@ async function readStakingRewards(distributor: Hex, at: PinnedReader): Promise<R
 
   const name = `rewards in ${token.symbol} for staking at ${distributor}`;
   return { name, token, admin, paidRate: null, endsAt };
-}
-
-/** What `describeBlockage` needs to know of a move. */
-export const listLimitViews = (source: string, sink: string, holder: string) =>
-  [
-    tokenVaultAbi.at(sink).maxDeposit(holder),
-    tokenVaultAbi.at(source).balanceOf(holder),
-    tokenVaultAbi.at(source).maxRedeem(holder),
-  ] as const;
-
-/** Why no move could be made now. The rebalancer obeys both vaults' limits, which some vaults always give as 0. */
-export function describeBlockage(
-  [room, shares, redeemable]: readonly (bigint | null)[],
-  minMove: bigint,
-): string | undefined {
-  if (room == null || redeemable == null) return "a vault does not tell its limits, so nothing can move";
-  if (room < minMove) return "the receiving vault's maxDeposit leaves no room, so nothing can move";
-
-  return redeemable === 0n && shares !== 0n
-    ? "the paying vault's maxRedeem is 0, so nothing can move"
-    : undefined;
 }

@@ -1,4 +1,5 @@
 // The lines of a proposal's text, as the web app and a node write them. wishes.ts reads them. The browser loads this file.
+import type { Restriction, SuggestedProposal } from "../page/timeline/types.ts";
 import type { Scope, Term } from "../pool/changes.ts";
 import type { Switch } from "../pool/controls.ts";
 
@@ -52,3 +53,17 @@ export function writeTerm(
 
 export const writeRate = (gate: string, perDay: string): string =>
   `resume the rewards of ${gate} at ${perDay} a day`;
+
+/** What an alert's button proposes: the end of the asset's freeze, or else of the pool's, or else of its gravest stop. */
+export function chooseReopening(
+  restrictions: readonly Restriction[],
+  pool: string,
+  asset: string,
+): SuggestedProposal | undefined {
+  const own = restrictions.filter(
+    (one) => one.pool === pool && [asset, pool].includes(one.asset) && one.ending.proposal,
+  );
+  const freezes = own.filter(({ kind }) => kind === "frozen");
+
+  return (freezes.find((one) => one.asset === asset) ?? freezes[0] ?? own[0])?.ending.proposal;
+}

@@ -102,14 +102,6 @@ function planLifting(
   return lifts;
 }
 
-function endsStop(wish: Wish, { setting, zeroed = [] }: SetSwitch): boolean {
-  if (findLifted(wish) === setting) return true;
-
-  const setsValue = ({ parameter }: (typeof zeroed)[number]): boolean =>
-    parameter === wish.parameter || (parameter === "restored" && wish.parameter === "ltv");
-  return wish.value > 0n && zeroed.some(setsValue);
-}
-
 function refuseRepeats(wishes: readonly Wish[]): void {
   const twice = wishes.find(
     (wish) =>
@@ -128,10 +120,7 @@ const withoutRepeats = (calls: readonly Call[]): Call[] => [
   ...new Map(calls.map((call) => [call.target + call.data, call])).values(),
 ];
 
-export interface PoolPlan extends Required<Omit<AssetPlan, "lastSteps">> {
-  /** The assets that a line reopens or gives an LTV again. The pool's own address stands for all of them. */
-  readonly reopened: readonly Hex[];
-}
+export type PoolPlan = Required<Omit<AssetPlan, "lastSteps">>;
 
 /** Switches are lifted first, because a pool may take no other change while it is paused. */
 export async function planPoolWishes(
@@ -154,7 +143,6 @@ export async function planPoolWishes(
 
   const liftings: Call[] = [];
   const plans: AssetPlan[] = [];
-  const reopened: Hex[] = [];
 
   for (const [asset, own] of byAsset) {
     refuseRepeats(own);
@@ -176,11 +164,6 @@ export async function planPoolWishes(
           at,
         ),
       );
-
-    const stops = switches
-      .filter((one) => one.asset === asset)
-      .flatMap((one) => [one, ...(one.included ?? [])]);
-    if (own.some((wish) => stops.some((stop) => endsStop(wish, stop)))) reopened.push(asset);
   }
 
   const lifts = withoutRepeats(liftings);
@@ -194,6 +177,5 @@ export async function planPoolWishes(
     expected: plans.flatMap(({ expected }) => expected),
     tightenings: plans.flatMap(({ tightenings }) => tightenings),
     warnings: [...joined.warnings, ...plans.flatMap(({ warnings = [] }) => warnings)],
-    reopened,
   };
 }

@@ -11,7 +11,7 @@ const REWARDS_A_DAY = 864;
 const TREASURY_USDC = 500_000;
 
 /** Both follow ether's score, and return after two calm hours, which the panel's "Skip a day" brings about. */
-const LEVELS = { market: "WETH", enterBps: 30_00, exitBps: 20_00, dwell: 2, maxScoreAge: 2 * HOUR_S };
+const LEVELS = { market: "WETH", enterBps: 18_00, exitBps: 13_00, dwell: 2, maxScoreAge: 2 * HOUR_S };
 
 async function createRewards(chain: LocalChain, market: TestMarket) {
   const { ethers } = chain.connection;

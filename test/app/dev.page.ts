@@ -144,6 +144,8 @@ describe("A visitor of breakwater dev", function () {
     const crashed = await readRow("WETH");
     expect(crashed.score).to.be.above(calm.score);
     expect(crashed.ltv).to.be.below(calm.ltv);
+    await see(/rewards in RWD .* are suspended/);
+    await see("500,000 USDC in the refuge");
     expect(await readStakedRate()).to.be.within(STAKED_RATE - 1e-4, STAKED_RATE + 1e-4);
 
     await open("My loan");

@@ -298,7 +298,9 @@ describe("A member of the DAO in breakwater dev", function () {
 
   it("sees the nodes stop the rewards and move the treasury in a crash, and both come back in calm", async () => {
     const calm = await readFunds();
+    await open("Markets");
     await page.getByRole("complementary").getByLabel("Asset").selectOption("WETH");
+    await page.getByRole("complementary").getByLabel("Change in %").fill("-25");
     await press("Move the price");
     await see("3 hours have passed");
 

@@ -1,8 +1,9 @@
 import { expect } from "chai";
 import { Contract, Interface } from "ethers";
 import type { PinnedRpc } from "../../committee/chain/rpc.ts";
+import { listReopened, readStops } from "../../committee/page/propose/reopened.ts";
 import { callsFor } from "../../committee/drafts/calls.ts";
-import { isCap, writeTerm } from "../../committee/drafts/lines.ts";
+import { chooseReopening, isCap, writeTerm } from "../../committee/drafts/lines.ts";
 import { openPool } from "../../committee/drafts/pool-calls.ts";
 import { parseWishes } from "../../committee/drafts/wishes.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -28,19 +29,23 @@ const open = async (guarded: GuardedPool) =>
     await pin(guarded),
   );
 
-/** The owner makes the calls that `propose` and the form make of these lines. */
-async function enact(guarded: GuardedPool, lines: readonly string[]) {
+/** The calls that `propose` and the form make of these lines. */
+async function plan(guarded: GuardedPool, lines: readonly string[]) {
   const { pool, markets } = guarded;
   const { wishes } = parseWishes(lines.join("\n"), (number) => `Line ${number}`, "The text");
   const { configurator } = pool.world as { readonly configurator?: { readonly target: string } };
-  const plan = await callsFor(wishes, lowerHex(pool.address), undefined, await pin(guarded), {
+  return callsFor(wishes, lowerHex(pool.address), undefined, await pin(guarded), {
     assets: markets.map(({ subject }) => subject),
     configurators: configurator === undefined ? [] : [lowerHex(configurator.target)],
   });
+}
 
-  for (const { target, calldata } of plan.actions)
-    await pool.owner.sendTransaction({ to: target, data: calldata });
-  return plan;
+async function enact(guarded: GuardedPool, lines: readonly string[]) {
+  const planned = await plan(guarded, lines);
+
+  for (const { target, calldata } of planned.actions)
+    await guarded.pool.owner.sendTransaction({ to: target, data: calldata });
+  return planned;
 }
 
 /** Resolves with what gives the proposal behind the button "Propose to reopen" of a collateral; undefined without one. */
@@ -58,12 +63,8 @@ async function followTimeline(guarded: GuardedPool) {
     { listMarkets: () => markets },
   );
 
-  return async (place: number): Promise<SuggestedProposal | undefined> => {
-    const { restrictions } = await timeline.read();
-    const own = restrictions!.filter(({ asset }) => [markets[place]!.subject, address].includes(asset));
-
-    return (own.find(({ kind }) => kind === "frozen") ?? own[0])?.ending.proposal;
-  };
+  return async (place: number): Promise<SuggestedProposal | undefined> =>
+    chooseReopening((await timeline.read()).restrictions!, address, markets[place]!.subject);
 }
 
 /** Does what the warning leaves to others once the vault's timelock has passed. */
@@ -116,21 +117,46 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
     const guarded = await openRow();
     const suggest = await followTimeline(guarded);
     const before = await guarded.pool.readSettings();
-    const { address } = await open(guarded);
-    const asset = guarded.markets[0]!.subject;
-
     const others = await readAlertsLifting(guarded, 0);
 
     await guarded.order(RUNG.freeze);
     const { lines } = (await suggest(0))!;
-    const { reopened, warnings, actions } = await enact(guarded, lines);
+    const { warnings, actions } = await enact(guarded, lines);
 
-    expect(reopened.map((one) => one.asset)).to.include.oneOf([asset, address]);
     if (isVault) {
       expect(warnings.join()).to.contain("waits in the vault's own timelock");
       await finishRaise(guarded, actions, others);
     }
     expect(await guarded.pool.readSettings(), lines.join("; ")).to.deep.equal(before);
+  });
+
+  it("knows by its calls that each line of a reopening concerns the frozen asset", async () => {
+    const guarded = await openRow();
+    const suggest = await followTimeline(guarded);
+    const { address } = await open(guarded);
+    await guarded.order(RUNG.freeze);
+    const { lines } = (await suggest(0))!;
+
+    const assets = Object.fromEntries(
+      guarded.markets.map(({ subject }) => [subject, { depthUsd: 0, soldIn: [] }]),
+    );
+    const pools = aPoolConfig(guarded.pool.address).map((config) => ({ ...config, assets, gasUsd: 0 }));
+    const stops = await readStops(
+      { config: { chain: { chainId: 1, multicall: "0x" }, pools } },
+      await pin(guarded),
+    );
+    expect(listReopened(stops, { calls: [{ target: address, data: "0x12345678" }] })).to.deep.equal([]);
+
+    // On Aave, the other lines need the first.
+    for (const line of name === "aave" ? lines.slice(0, 1) : lines) {
+      const calls = (await plan(guarded, [line])).actions.map(({ target, calldata }) => ({
+        target,
+        data: calldata,
+      }));
+      const reopened = listReopened(stops, { calls }).map(({ asset }) => asset);
+
+      expect(reopened, line).to.include.oneOf([guarded.markets[0]!.subject, address]);
+    }
   });
 
   // It writes all of its pauses in one call.

@@ -162,7 +162,7 @@ async function planForm(form: Form, { tokens }: Choices, deps: ProposingDeps, da
       `${form.wishes[0].place} changes a pool that this node does not follow: use another node's page, or the command propose.`,
     );
 
-  const plan = await callsFor(form.wishes, pool?.pool, proposals?.condition, dao.at, {
+  return callsFor(form.wishes, pool?.pool, proposals?.condition, dao.at, {
     funds: form.funds,
     conditions: form.conditions,
     file: form.file,
@@ -172,7 +172,6 @@ async function planForm(form: Form, { tokens }: Choices, deps: ProposingDeps, da
     assets: listNamedAssets(pool),
     configurators: form.wishes.length === 0 ? [] : await findConfigurators(deps, dao.at),
   });
-  return { ...plan, pool: pool?.pool };
 }
 
 async function previewForm(
@@ -184,7 +183,7 @@ async function previewForm(
 ): Promise<Preview> {
   const { deps } = daos;
   const dao = await daos.readDao(daos.find(form.governor), block, at);
-  const { actions, names, expected, warnings, reopened, pool } = await planForm(form, choices, deps, dao);
+  const { actions, names, expected, warnings } = await planForm(form, choices, deps, dao);
   const draft: Draft = { description: form.description, actions, warnings };
 
   const sourcify = deps.config.proposals?.sourcify;
@@ -197,10 +196,11 @@ async function previewForm(
   const parties = { proposer, isGovernor: true, patienceMs: POWER_PATIENCE_MS };
   const { reverts, ...told } = await examineDraft(draft, dao, tools, parties);
 
-  // A line knows that a value ends a stop, and a call may come from a file.
-  const ofLines = pool === undefined ? [] : reopened.map((asset) => ({ ...asset, pool }));
-  const ofCalls = form.file === undefined ? [] : listReopened(await readStops(daos, at), told);
-  const ofPrices = warnOfReopening([...ofLines, ...ofCalls], deps.tripwires?.());
+  const mayReopen = form.wishes.length > 0 || form.file !== undefined;
+  const ofPrices = warnOfReopening(
+    listReopened(mayReopen ? await readStops(deps, at) : [], told),
+    deps.tripwires?.(),
+  );
   const { notKnownYet = [], ...vote } = addOwnWords(told, names, ofPrices);
 
   const encode = async () => {

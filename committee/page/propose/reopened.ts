@@ -1,5 +1,7 @@
 // Whether calls reopen an asset whose price is in doubt. The proposer is told, and so are the voters.
 import type { PinnedRpc } from "../../chain/rpc.ts";
+import type { PoolConfig } from "../../config.ts";
+import { WHOLE_POOL } from "../../drafts/lines.ts";
 import { openPool } from "../../drafts/pool-calls.ts";
 import type { ListedAsset } from "../../drafts/pool-calls.ts";
 import { listDoubts } from "../../jobs/tripwires/types.ts";
@@ -9,9 +11,10 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { printable } from "../../lib/words.ts";
 import { matchCalls } from "../../pool/controls.ts";
+import type { SetSwitch } from "../../pool/controls.ts";
 import type { VoteState } from "../types.ts";
 import { listNamedAssets } from "./choices.ts";
-import type { VisitedDaos } from "./daos.ts";
+import type { ProposingDeps, VisitedDaos } from "./daos.ts";
 
 /** The pool's own address stands for all of its assets. */
 export interface PoolAsset extends ListedAsset {
@@ -22,27 +25,44 @@ interface Stop extends PoolAsset {
   readonly isEndedBy: (call: Call) => boolean;
 }
 
-/** What is stopped in the node's pools now. */
-export async function readStops({ deps }: VisitedDaos, at: PinnedRpc): Promise<Stop[]> {
-  const stops = (deps.config.pools ?? []).map(async (config) => {
-    const { address: pool, protocol, assets } = await openPool(config.pool, listNamedAssets(config), at);
-    const addresses = assets.map(({ asset }) => asset);
-    const switches = (await protocol.controls?.readSwitches(pool, at, addresses)) ?? [];
+/** A call ends a stop if it lifts its switch. Where the stop is a value of zero, any call that names the asset may. */
+function toEnding({ asset, isEndedBy, lifts = [], zeroed, namedAs = asset }: SetSwitch): Stop["isEndedBy"] {
+  const isLifting = isEndedBy ?? matchCalls(...lifts);
 
-    return switches
-      .flatMap((one) => [one, ...(one.included ?? [])])
-      .map(({ asset, isEndedBy, lifts = [] }) => ({
-        pool,
-        asset,
-        name: assets.find((one) => one.asset === asset)?.name ?? "the pool",
-        isEndedBy: isEndedBy ?? matchCalls(...lifts),
-      }));
-  });
+  return (call) => isLifting(call) || (zeroed !== undefined && call.data.includes(namedAs.slice(2)));
+}
+
+async function readPoolStops(config: PoolConfig, at: PinnedRpc): Promise<Stop[]> {
+  const { address: pool, protocol, assets } = await openPool(config.pool, listNamedAssets(config), at);
+  const addresses = assets.map(({ asset }) => asset);
+  const switches = (await protocol.controls?.readSwitches(pool, at, addresses)) ?? [];
+
+  return switches
+    .flatMap((one) => [one, ...(one.included ?? [])])
+    .map((one) => {
+      // The freeze of any other asset may rest on a shared switch.
+      const asset = one.isShared ? pool : one.asset;
+      const name = assets.find((listed) => listed.asset === asset)?.name ?? WHOLE_POOL;
+
+      return { pool, asset, name, isEndedBy: toEnding(one) };
+    });
+}
+
+/** What is stopped in the node's pools now. Any call may reopen a pool that cannot be read. */
+export async function readStops({ config }: Pick<ProposingDeps, "config">, at: PinnedRpc): Promise<Stop[]> {
+  const stops = (config.pools ?? []).map((one) =>
+    readPoolStops(one, at).catch(() => [
+      { pool: one.pool, asset: one.pool, name: WHOLE_POOL, isEndedBy: () => true },
+    ]),
+  );
 
   return (await Promise.all(stops)).flat();
 }
 
-export const listReopened = (stops: readonly Stop[], { calls }: VoteState): PoolAsset[] =>
+export const listReopened = (
+  stops: readonly Stop[],
+  { calls }: { readonly calls: readonly Pick<VoteState["calls"][number], "target" | "data">[] },
+): PoolAsset[] =>
   stops.filter(({ isEndedBy }) =>
     calls.some(
       ({ target, data }) => data !== null && isEndedBy({ target: lowerHex(target), data: lowerHex(data) }),
@@ -96,7 +116,7 @@ const KEPT_MS = 10_000;
 
 /** Never waits for the chain, so a warning comes with the next answer after the stops have been read. */
 export function createVoteWarner(daos: VisitedDaos): (vote: VoteState) => VoteState {
-  const read = daos.share(KEPT_MS, (_, at) => readStops(daos, at));
+  const read = daos.share(KEPT_MS, (_, at) => readStops(daos.deps, at));
   let stops: readonly Stop[] = [];
 
   return (vote) => {

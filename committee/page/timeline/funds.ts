@@ -1,12 +1,13 @@
 // How the rewards and the treasury stand now, and what ends a suspension or a move.
 import { readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
-import { DAY_S, describeBlockage, formatTokens, listLimitViews, readRewards } from "../../drafts/funds.ts";
+import { DAY_S, formatTokens, readRewards } from "../../drafts/funds.ts";
 import { BLANK, writeRate } from "../../drafts/lines.ts";
-import { REASON, WORD } from "../../jobs/hooks/funds/due.ts";
+import { WORD } from "../../jobs/hooks/funds/due.ts";
+import { REASON, STANDSTILLS, findBlockage } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
-import { percent, sentence, trueOf } from "../../lib/words.ts";
+import { percent, sentence } from "../../lib/words.ts";
 import type { DraftDeps } from "./draft.ts";
 import { BACK, OUT, findToken, nameScore } from "./fund-entries.ts";
 import { nameSetting } from "./rows.ts";
@@ -113,14 +114,11 @@ async function readGate(
   return describe(`are ${perDay(paidRate ?? rate)}`, word === WORD.breach || word === WORD.silence, ending);
 }
 
-/** By ITreasuryRebalancer.Reason. */
-const STANDSTILLS = new Map<bigint, string>([
-  [REASON.halted, "Its moves are halted, and only the DAO can start them again."],
-  [REASON.dropped, "One of its vaults is no longer approved, so nothing moves."],
-  [REASON.noScore, "It has no score, so nothing moves."],
-  [REASON.oldScore, "Its score is too old, so nothing moves."],
-  [REASON.eventChanged, "Its market has another event by now, so nothing moves."],
-  [REASON.noReference, "A move is due, but a vault has not told what its shares are worth."],
+/** Those of the rebalancer's reasons that pass by themselves. */
+const WAITS = new Map<bigint, string>([
+  [REASON.noScore, "it has no score, so nothing moves"],
+  [REASON.oldScore, "its score is too old, so nothing moves"],
+  [REASON.noReference, "a move is due, but a vault has not told what its shares are worth"],
 ]);
 
 async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<FundReading> {
@@ -145,12 +143,10 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
     };
 
   const readHolding = async (vault: Hex) => {
-    const [shares, allowance] = await readViews(
-      [tokenAbi.at(vault).balanceOf(holder), tokenAbi.at(vault).allowance(holder, address)],
-      at,
-    );
+    const shares = await readView(tokenAbi.at(vault).balanceOf(holder), at);
     const assets = await readView(tokenVaultAbi.at(vault).convertToAssets(shares), at);
-    return { shares, assets, isApproved: allowance > 0n, name: (await findToken(vault, deps)).symbol };
+
+    return { shares, assets, name: (await findToken(vault, deps)).symbol };
   };
   const [token, from, refuge, score] = await Promise.all([
     findToken(asset, deps),
@@ -168,25 +164,23 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
   const isReturning = isInRefuge && direction !== OUT;
   const [source, sink] = isReturning ? [edge.refuge, edge.from] : [edge.from, edge.refuge];
   const hasFunds = isReturning || from.assets >= edge.minMove;
-  const limits = await readOptionalViews([...listLimitViews(source, sink, holder)], at);
-  const blockage = hasFunds ? describeBlockage(limits, edge.minMove) : undefined;
-  const isOverdue = hasFunds && direction === (isReturning ? BACK : OUT);
+  const move = { source, sink, holder, minMove: edge.minMove, rebalancer: address };
+  const overdue =
+    hasFunds && direction === (isReturning ? BACK : OUT)
+      ? `a move ${isReturning ? "back" : "to the refuge"} is due, and has not happened yet`
+      : undefined;
 
   const standstill =
     STANDSTILLS.get(reason) ??
-    trueOf([
-      !(from.isApproved && refuge.isApproved) &&
-        "The treasury has not approved its shares, so nothing moves.",
-      blockage !== undefined && sentence(blockage),
-      isOverdue &&
-        `A move ${isReturning ? "back" : "to the refuge"} is due, and has not happened yet. At most ${formatTokens(edge.dailyCap, token)} move a day.`,
-    ])[0];
+    WAITS.get(reason) ??
+    (await findBlockage(move, (views) => readOptionalViews(views, at))) ??
+    overdue;
 
   return {
     kind: "treasury",
     title: `The treasury has ${formatTokens(from.assets, token)} in ${from.name}, and ${formatTokens(refuge.assets, token)} in the refuge ${refuge.name}`,
     isUnusual: isInRefuge || standstill !== undefined,
-    ending: standstill ?? `${rule} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
+    ending: `${standstill === undefined ? rule : sentence(standstill)} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
     ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
     ...(reason === REASON.halted && {
       proposal: {

@@ -116,10 +116,12 @@ export function suggestEnding(
   }
   if (limit.ending !== undefined) return undefined;
 
+  const stops = all.filter(isSwitch);
+  const beside = stops.filter((one) => one.pool === pool && one.asset === limit.asset && one !== limit);
   const { lifted, kept } =
     limit.setting === "frozen"
-      ? divideSwitches(limit, all.filter(isSwitch), tables)
-      : { lifted: [], kept: [] };
+      ? divideSwitches(limit, stops, tables)
+      : { lifted: [], kept: beside.filter(({ mayBeUsual }) => mayBeUsual !== true) };
   const switches = [limit, ...lifted];
   const lines = [...new Set(switches.flatMap((one) => writeLines(one, tables)))];
 
@@ -127,7 +129,7 @@ export function suggestEnding(
     ...(lines.length === 0 ? ["This node knows no line that ends it: paste the calls as a file."] : []),
     ...kept.map(
       (one) =>
-        `This stays: ${describeSwitch(one.setting, "title", one.name)}. Another freeze needs that, or the timeline does not show that it came with this one. To end it too, add the line "${writeLines(one, tables).join('" and "')}".`,
+        `This stays: ${describeSwitch(one.setting, "title", one.name)}. It may have another cause. To end it too, add the line "${writeLines(one, tables).join('" and "')}".`,
     ),
     ...switches.flatMap(({ leftOut }) =>
       leftOut === undefined ? [] : `The lines leave out this call: ${leftOut}`,

@@ -237,7 +237,9 @@ async function readZeroFactors(
       `setCollateralFactor(${ratios.eMode}, ${address}, E_MODE_FACTOR, ${ratios.threshold}) on the comptroller ${pool}`,
   );
   if (collateralFactor > 0n)
-    return ofEModes.length === 0 ? [] : [{ asset, setting: "emode-off", calls: ofEModes, zeroed }];
+    return ofEModes.length === 0
+      ? []
+      : [{ asset, setting: "emode-off", calls: ofEModes, zeroed, namedAs: address }];
 
   const call =
     venus === null
@@ -250,6 +252,7 @@ async function readZeroFactors(
       mayBeUsual: threshold === 0n,
       calls: [`${call} on the comptroller ${pool}`, ...ofEModes],
       zeroed: [{ parameter: "ltv" }, ...zeroed],
+      namedAs: address,
     },
   ];
 }

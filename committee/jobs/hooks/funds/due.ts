@@ -2,13 +2,14 @@
 import { keccak256, toBeHex } from "ethers";
 import { readAllLogs, topicOf } from "../../../chain/logs.ts";
 import type { Rpc } from "../../../chain/rpc.ts";
-import { describeBlockage, distributorAbi, listLimitViews } from "../../../drafts/funds.ts";
+import { distributorAbi } from "../../../drafts/funds.ts";
 import { gateAbi, gateRoundsAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../../lib/abi.ts";
 import type { Call, View } from "../../../lib/calls.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";
 import { decodeAnswers, readPending, simulate } from "../pending.ts";
 import type { PendingDeps } from "../pending.ts";
+import { REASON, STANDSTILLS, findBlockage } from "./obstacles.ts";
 
 export interface FundDeps extends PendingDeps {
   readonly rpc: Pick<Rpc, "callPending" | "send" | "head">;
@@ -22,18 +23,6 @@ export interface Due {
 
 /** IIncentiveGate.Word. */
 export const WORD = { silence: 0n, breach: 1n, between: 2n, calm: 3n } as const;
-
-/** Of ITreasuryRebalancer.Reason. */
-export const REASON = {
-  none: 0n,
-  unknown: 1n,
-  halted: 2n,
-  dropped: 3n,
-  noScore: 5n,
-  oldScore: 6n,
-  eventChanged: 7n,
-  noReference: 9n,
-} as const;
 
 const UNREAD: Due = { problem: "it does not answer" };
 
@@ -72,9 +61,14 @@ export async function findGateDue(address: Hex, listed: readonly Hex[], deps: Fu
     return listed.includes(standing.admin)
       ? {}
       : { problem: "it is not the admin of its rewards: make it that, or run config for the gate that is" };
-  if (!standing.hasEvent)
-    return { problem: "its market has another event by now: run deploy for a new gate, and then config" };
 
+  // A gate that no longer follows a score still pays its staking contract.
+  const due = await findGateCall(address, deps);
+  const problem = "its market has another event by now: run deploy for a new gate, and then config";
+  return standing.hasEvent ? due : { ...due, problem };
+}
+
+async function findGateCall(address: Hex, deps: FundDeps): Promise<Due> {
   const gate = gateAbi.at(address);
   const views = [
     gate.word(),
@@ -135,11 +129,6 @@ async function findReleaseDue(address: Hex, deps: FundDeps): Promise<Due> {
   }
 }
 
-const BROKEN = new Map<bigint, string>([
-  [REASON.unknown, 'the rebalancer does not know it: deploy it, or correct "hooks.treasury"'],
-  [REASON.eventChanged, "its market has another event by now: run deploy again"],
-]);
-
 /** A vault may promise more than it can pay out, so smaller parts are tried too. */
 const PARTS = [2n, 4n, 8n, 16n];
 
@@ -164,9 +153,14 @@ export async function findEdgeDue(
   );
   if (preview === null || edge === null || holder === null || before === null) return UNREAD;
 
-  const broken = BROKEN.get(preview.reason);
-  if (broken !== undefined) return { problem: broken };
-  if (preview.reason === REASON.halted) return {};
+  const others = listed.filter((id) => id !== edgeId);
+  const standstill = STANDSTILLS.get(preview.reason);
+  if (standstill !== undefined) {
+    const isReplaced =
+      !before.enabled && (await listWorking(address, others, deps)).some(({ from }) => from === edge.from);
+
+    return isReplaced ? {} : { problem: `${standstill}. Run check, and then config` };
+  }
 
   const [, after] = await readPending([count, rebalancer.stateOf(edgeId)], deps);
   if (after === null) return UNREAD;
@@ -174,8 +168,8 @@ export async function findEdgeDue(
   const isLeaving = after.highRow > 0n;
   if (!isLeaving && (after.calmRow === 0n || after.outstanding === 0n)) {
     // The DAO should learn before a crash that nothing could move in it.
-    const limits = await readPending([...listLimitViews(edge.from, edge.refuge, holder)], deps);
-    const problem = limits[1] === 0n ? undefined : describeBlockage(limits, edge.minMove);
+    const move = { source: edge.from, sink: edge.refuge, holder, minMove: edge.minMove, rebalancer: address };
+    const problem = await findBlockage(move, (views) => readPending(views, deps));
 
     return problem === undefined ? {} : { problem };
   }
@@ -186,11 +180,10 @@ export async function findEdgeDue(
   // A round that is not counted breaks the row, so it is counted even while the funds cannot move.
   const counting = after.lastRound > before.lastRound ? { call: count } : {};
   if (held !== null && held.assets < edge.minMove) {
-    const others = listed.filter((id) => id !== edgeId).map((id) => rebalancer.edgeOf(id));
-    const siblings = others.length === 0 ? [] : await readPending(others, deps);
-    const mayBeRefilled = siblings.some((one) => one === null || [one.from, one.refuge].includes(source));
+    // Another edge may bring funds into the vault that this score condemns. A return can wait.
+    const siblings = isLeaving ? await listWorking(address, others, deps) : [];
 
-    return mayBeRefilled ? counting : {};
+    return siblings.some(({ from, refuge }) => [from, refuge].includes(source)) ? counting : {};
   }
   if (preview.reason === REASON.noReference || held === null)
     return { ...counting, problem: "a vault does not tell what its shares are worth, so nothing moves" };
@@ -213,6 +206,15 @@ export async function findEdgeDue(
     problem:
       "the funds cannot move: a vault refuses, the move would lose too much, or the treasury has not approved its shares",
   };
+}
+
+async function listWorking(address: Hex, ids: readonly Hex[], deps: FundDeps) {
+  const rebalancer = rebalancerAbi.at(address);
+  const read = await Promise.all(
+    ids.map((id) => readPending([rebalancer.edgeOf(id), rebalancer.stateOf(id)], deps)),
+  );
+
+  return read.flatMap(([edge, state]) => (edge !== null && state?.enabled === true ? [edge] : []));
 }
 
 async function movesFunds(

@@ -1,7 +1,7 @@
 // The rebalancers that move a treasury's funds between vaults.
 import { AbiCoder, MaxUint256, dataSlice, getAddress, keccak256 } from "ethers";
 import type { BaseContract } from "ethers";
-import { describeBlockage, listLimitViews } from "../../../../committee/drafts/funds.ts";
+import { REASON, findBlockage } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
 import { rebalancerAbi } from "../../../../committee/lib/abi.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../../committee/lib/token.ts";
 import type { TreasuryRebalancer } from "../../../../types/ethers-contracts/index.ts";
@@ -119,10 +119,9 @@ async function listBlockages(
   holder: string,
 ): Promise<string[]> {
   const found = edges.map(async ({ from, refuge, minMove }, place) => {
-    const limits = await Promise.all(
-      listLimitViews(from, refuge, holder).map((view) => answerOf(plan, view)),
+    const blockage = await findBlockage({ source: from, sink: refuge, holder, minMove }, (views) =>
+      Promise.all(views.map((view) => answerOf(plan, view))),
     );
-    const blockage = describeBlockage(limits, minMove);
 
     return blockage === undefined
       ? []
@@ -214,9 +213,6 @@ async function compareVaults(
   return mismatches;
 }
 
-/** An edge keeps the hash of its market's event, and `preview` is the only view that shows it. Of ITreasuryRebalancer.Reason. */
-const EVENT_CHANGED = 7n;
-
 async function compareEdges(
   contract: TreasuryRebalancer,
   reviewed: readonly Edge[],
@@ -229,7 +225,7 @@ async function compareEdges(
     const key = `edges.${place}`;
     const differences = !(await contract.stateOf(id)).enabled
       ? [`${key} is not set, or halted`]
-      : (await contract.preview(id)).reason === EVENT_CHANGED
+      : (await contract.preview(id)).reason === REASON.eventChanged
         ? [`${key} follows an event that its market no longer has`]
         : differencesOf(edge, await contract.edgeOf(id), key);
 

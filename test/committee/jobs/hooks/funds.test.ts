@@ -122,6 +122,15 @@ describe("The nodes' calls of an incentive gate", () => {
     expect((await play(CALM)).problems.join()).to.contain("its market has another event");
   });
 
+  it("go on paying a staking contract when the gate's market has another event", async () => {
+    const { gate, score, scripted, market } = await deployStakingIncentives(connection);
+    const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
+    await scripted.list({ ...market, horizon: 72 * HOUR });
+
+    const { acts, problems } = await play(CALM);
+    expect([acts, problems.length]).to.deep.equal([["release"], 1]);
+  });
+
   it("are shown as due on Markets until somebody makes them", async () => {
     const { gate, score } = await deployAaveIncentives(connection);
     await score(HIGH);
@@ -163,18 +172,30 @@ describe("The nodes' calls of the treasury", () => {
     expect(await play(CALM)).to.deep.include({ acts: [], problems: [] });
   });
 
-  it("are missed aloud, already in calm, where a vault allows no move", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    const hooks = { treasury: [listEdge(treasury)] };
-    const play = await aRoundOf(hooks, treasury.score);
-    await play(CALM);
-    expect((await readMarkets(hooks))[0]).to.include({ isUnusual: false });
+  type Treasury = Awaited<ReturnType<typeof deployRebalancer>>;
+  const OBSTACLES: Readonly<Record<string, (treasury: Treasury) => Promise<unknown>>> = {
+    "maxRedeem is 0": ({ from }) => from.setLimits(0, 0),
+    "maxDeposit leaves no room": ({ refuge }) => refuge.setLimits(0, 0),
+    "moves are halted": ({ asDao, edgeId }) => asDao.haltEdge(edgeId),
+    "no longer approved": ({ asDao, refuge }) => asDao.dropVault(refuge),
+    "has not approved its shares": ({ from, treasury, rebalancer }) =>
+      from.connect(treasury).approve(rebalancer, 0),
+    "has another event": ({ scripted, market }) => scripted.list({ ...market, horizon: 72 * HOUR }),
+  };
 
-    await treasury.from.setLimits(0, 0);
+  for (const [words, hinder] of Object.entries(OBSTACLES))
+    it(`are missed by the health check and on Markets, already in calm, with "${words}"`, async () => {
+      const treasury = await deployRebalancer(connection, { canFail: false });
+      const hooks = { treasury: [listEdge(treasury)] };
+      const play = await aRoundOf(hooks, treasury.score);
+      expect((await play(CALM)).problems).to.deep.equal([]);
+      expect((await readMarkets(hooks))[0]).to.include({ isUnusual: false });
 
-    expect((await play(CALM)).problems.join()).to.contain("maxRedeem is 0");
-    expect((await readMarkets(hooks))[0]!.ending).to.contain("maxRedeem is 0");
-  });
+      await hinder(treasury);
+
+      expect((await play(CALM)).problems.join()).to.contain(words);
+      expect((await readMarkets(hooks))[0]!.ending).to.contain(words);
+    });
 
   it("are shown as due on Markets while a vault refuses them", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
@@ -191,7 +212,7 @@ describe("The nodes' calls of the treasury", () => {
     ]);
   });
 
-  it("keep funds out of a vault whose second score is high, also when the first has calmed", async () => {
+  it("keep funds out of a vault whose second score is high, also when the first has calmed, and end in calm", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
     const { scripted, asDao, edge } = treasury;
     const market = { ...treasury.market, subject: toBeHex(1, 32) };
@@ -204,10 +225,11 @@ describe("The nodes' calls of the treasury", () => {
     const edges = [treasury.edgeId, await asDao.setEdge.staticCall(second)].map(lowerHex);
     await asDao.setEdge(second);
 
+    let secondScore = HIGH;
     const play = await aRoundOf({ treasury: [{ ...listEdge(treasury), edges }] }, async (bps) => {
       const round = await treasury.score(bps);
       const observedAt = await networkHelpers.time.latest();
-      await scripted.set(marketId, aScore({ score: HIGH, round, observedAt }), STATUS.fresh);
+      await scripted.set(marketId, aScore({ score: secondScore, round, observedAt }), STATUS.fresh);
       return round;
     });
 
@@ -215,6 +237,12 @@ describe("The nodes' calls of the treasury", () => {
       await play(round <= 7 ? HIGH : CALM);
       if (round > 6) expect(await treasury.from.totalAssets(), `round ${round}`).to.be.below(UNIT);
     }
+
+    // Interest leaves a rest in the refuge that is too small to come back.
+    secondScore = CALM;
+    await treasury.token.mint(treasury.refuge, UNIT / 10n);
+    for (let round = 0; round < 7; round++) await play(CALM);
+    expect([(await play(CALM)).acts, (await play(CALM)).acts]).to.deep.equal([[], []]);
   });
 
   for (const [words, fault] of Object.entries(FAULTS))
