@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import hardhatToolboxMochaEthers from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
-import { overrideTask } from "hardhat/config";
+import { configVariable, overrideTask } from "hardhat/config";
 import type { HardhatUserConfig } from "hardhat/config";
 import { forCoverage, isCoverage } from "./scripts/tools/hardhat/coverage.ts";
 import { chooseGas } from "./scripts/tools/hardhat/fixed-gas.ts";
@@ -86,7 +86,17 @@ export const config = {
       .setAction(() => import("./scripts/tools/hardhat/mocha-task.ts"))
       .build(),
   ],
-  networks: { default: { type: "edr-simulated", gas: chooseGas() } },
+  networks: {
+    default: { type: "edr-simulated", gas: chooseGas() },
+    sepolia: {
+      type: "http",
+      chainType: "l1",
+      chainId: 11_155_111,
+      url: configVariable("SEPOLIA_RPC_URL"),
+      accounts: [configVariable("SEPOLIA_PRIVATE_KEY")],
+    },
+  },
+  verify: { etherscan: { apiKey: configVariable("ETHERSCAN_API_KEY") } },
   /** Minutes, since no test is about time: a busy machine must not fail one. */
   test: {
     mocha: { timeout: 300_000 },

@@ -46,6 +46,8 @@ function openKeyFolder(out: string) {
   mkdirSync(out, { recursive: true, mode: 0o700 });
   if (readdirSync(out).length > 0)
     refuse(`${out} is not empty: give --out a new folder, so that no key is lost.`);
+  writeFileSync(join(out, ".gitignore"), `*\n!${MEMBER_FILE}\n!.gitignore\n`, { mode: 0o644 });
+
   return (name: string, text: string, mode = 0o600): void => {
     writeFileSync(join(out, name), text, { flag: "wx", mode });
   };

@@ -1,6 +1,7 @@
 // The parts of a member's node.json that are the same with markets and without.
-import { existsSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { spawnSync } from "node:child_process";
+import { appendFileSync, existsSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { parseConfig } from "../config.ts";
 import type { Hex } from "../lib/hex.ts";
 import { splitSocket } from "../lib/schema.ts";
@@ -62,4 +63,15 @@ export function describeMember(
 export function writeConfig(out: string, config: object): void {
   parseConfig(config, out);
   writeFileSync(out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
+  keepOutOfGit(out);
+}
+
+/** The URLs of an endpoint and of a webhook are secrets. */
+function keepOutOfGit(file: string): void {
+  const [folder, name] = [dirname(file), basename(file)];
+  const { status } = spawnSync("git", ["check-ignore", "--quiet", "--", name], { cwd: folder });
+  // Any other code says that it is ignored already, or that this is no repository.
+  if (status !== 1) return;
+
+  appendFileSync(join(folder, ".gitignore"), `\n/${name.replaceAll(/[^\w.-]/g, "\\$&")}\n`);
 }

@@ -1,9 +1,8 @@
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, dirname, relative, resolve } from "node:path";
 import { z } from "zod";
 import { MULTICALL } from "../chain/multicall.ts";
 import type { Rpc } from "../chain/rpc.ts";
-import { parseConfig } from "../config.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { address } from "../lib/schema.ts";
@@ -17,6 +16,7 @@ import { inspectKeyFile, readServedPool } from "./keeper.ts";
 import { readForm, refuse } from "./keys.ts";
 import { findChainId, probeMulticall, withRpc } from "./open-rpc.ts";
 import type { SeatlessSetup } from "./setup-arguments.ts";
+import { writeConfig } from "./setup-member.ts";
 
 const TIMEOUT_MS = 10_000;
 
@@ -98,8 +98,7 @@ export async function configureSeatless(input: SeatlessSetup): Promise<string> {
     deleverager: deleverager && { address: deleverager, keeper: key && `${key.scheme}://${here(key.file)}` },
     tripwires: { assets: source.secondPrices, webhook },
   };
-  parseConfig(config, out);
-  writeFileSync(out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
+  writeConfig(out, config);
 
   const alerts =
     webhook === undefined ? 'Alerts go to the log alone until "tripwires.webhook" is set.\n' : "";

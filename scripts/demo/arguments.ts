@@ -20,6 +20,7 @@ Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folde
       value: text("NAME", "the name of a scenario"),
       about: `an embedded, reconstructed scenario, or ${GOVERNANCE} (default ${DEFAULT_SCENARIO})`,
     },
+    quick: { about: "plays only the 16 hours around the steepest fall" },
     data: { value: FOLDER, about: "real hourly prices instead; needs --from and --to" },
     from: { value: HOUR, about: "first scored hour, UTC, such as 2020-03-11T00" },
     to: { value: HOUR, about: "last scored hour, UTC" },
@@ -58,6 +59,12 @@ Exit codes: 0 done; 1 the run failed; 2 a wrong option; 3 a scenario, data folde
     }
     if (STORIES.has(scenario ?? "") && rest.hours !== undefined) {
       throw new UsageError(`--hours belongs to the crises; ${scenario ?? ""} is told block by block`);
+    }
+    if (
+      rest.quick &&
+      (scenario === GOVERNANCE || STORIES.has(scenario ?? "") || rest.recording !== undefined)
+    ) {
+      throw new UsageError("--quick shortens the replay of a crisis: leave it away");
     }
     const window = data === undefined ? undefined : windowOf(data, from, to);
     return { scenario: scenario ?? DEFAULT_SCENARIO, data: window, killAt, ...rest };

@@ -46,11 +46,37 @@ const SETUP_S = 4 * HOUR_S;
 /** What a crisis is decided by: prices, and who borrows and liquidates. */
 export interface CrisisPlot extends Plot, Pick<Embedded, "seed"> {}
 
-type Choice = Pick<DemoOptions, "scenario" | "data"> & Partial<Pick<DemoOptions, "hours">>;
+type Choice = Pick<DemoOptions, "scenario" | "data"> & Partial<Pick<DemoOptions, "hours" | "quick">>;
 
 /** The embedded scenario, or real prices; of either the first so many scored hours. */
-export function choosePlot({ scenario, data, hours = Infinity }: Choice): CrisisPlot {
-  return firstHours(data === undefined ? plotOf(embedded(scenario)) : realPlot(data), hours);
+export function choosePlot({ scenario, data, hours = Infinity, quick = false }: Choice): CrisisPlot {
+  const whole = data === undefined ? plotOf(embedded(scenario)) : realPlot(data);
+
+  return firstHours(quick ? toExcerpt(whole) : whole, hours);
+}
+
+/** An excerpt has so many hours before the steepest fall of an hour, and so many from that fall on. */
+const EXCERPT_HOURS = 8;
+
+/** The prices alone choose the hours. */
+function toExcerpt(plot: CrisisPlot): CrisisPlot {
+  const { path, head } = plot;
+  const readChange = (index: number): number =>
+    pricesAt(path, index)[head.focus] / pricesAt(path, index - 1)[head.focus];
+
+  let steepest = path.from;
+  for (let index = path.from; index <= path.to; index++)
+    if (readChange(index) < readChange(steepest)) steepest = index;
+
+  const from = Math.max(path.from, steepest - EXCERPT_HOURS);
+  const to = Math.min(path.to, steepest + EXCERPT_HOURS - 1);
+  const note = `This is an excerpt: the ${to - from + 1} hours around ${head.focus}'s steepest fall. The loans open just before it, so its figures are not those of the whole crisis, which runs without --quick.`;
+
+  return {
+    ...plot,
+    head: { ...head, title: `${head.title}, an excerpt` },
+    path: { ...path, from, to, notes: [note, ...path.notes] },
+  };
 }
 
 /** A plot that ends after so many scored hours. */

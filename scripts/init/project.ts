@@ -15,6 +15,31 @@ const FOR_HARDHAT = ["*.{js,ts}", "pearl.json", "{contracts,test}/*.{sol,ts}"];
 /** `keys*` are the folders of the tutorial's members. */
 const IGNORED = ["node_modules", "artifacts", "cache", "out", "types", ".breakwater", "keys*"];
 
+const SECRETS = ["*.key", ".env", "/node*.json"];
+
+const FOUNDRY_STEPS =
+  "3. Run `npm test` again. `forge.cjs` starts the forge and the compiler that npm has installed.";
+const HARDHAT_STEPS = `3. Run \`npx hardhat test solidity\`. The tests in TypeScript and \`deploy.js\` use our lender until you adapt them.
+4. To deploy, \`deploy.js\` needs the package \`breakwater\`, which is not on npm. Build it in a clone with \`npm run pack:all\`, and install its tarball.`;
+
+const writeReadme = (isFoundry: boolean): string => `# A lender that Breakwater guards
+
+The tests deploy Breakwater's real oracle, steward and guardian. They report a high risk score, and check that the lender's LTV falls and that its market stops.
+
+\`\`\`sh
+npm install
+npm test
+\`\`\`
+
+To guard your own lender:
+
+1. Put it into \`contracts/\`.
+2. Adapt \`contracts/SimpleLenderAdapter.sol\` and \`test/SimpleLender.t.sol\`.
+${isFoundry ? FOUNDRY_STEPS : HARDHAT_STEPS}
+
+The tutorial is \`docs/your-own-market.md\` in Breakwater's repository. \`vendor/\` holds the package \`@breakwater/contracts\`, so commit it.
+`;
+
 const readExample = (file: string): string => readFileSync(join(EXAMPLE, file), "utf8");
 
 function describePackage(isFoundry: boolean): object {
@@ -39,7 +64,8 @@ export function listProjectFiles(isFoundry: boolean): ReadonlyMap<string, string
 
   return new Map([
     ["package.json", `${JSON.stringify(describePackage(isFoundry), null, 2)}\n`],
-    [".gitignore", IGNORED.map((name) => `/${name}/\n`).join("")],
+    [".gitignore", `${[...IGNORED.map((name) => `/${name}/`), ...SECRETS].join("\n")}\n`],
+    ["README.md", writeReadme(isFoundry)],
     ...copied.map((file) => [file, readExample(file)] as const),
   ]);
 }

@@ -2,13 +2,15 @@ import { setTimeout as delay } from "node:timers/promises";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { openSubject } from "./check-subject.ts";
 import type { Finding } from "../checks/deployment.ts";
+import { readNetworkUrl } from "./network.ts";
 import type { checkCommand, InputOf } from "./options.ts";
 import { describeFaults } from "../checks/known-faults.ts";
 import type { KnownFault } from "../checks/known-faults.ts";
 import { keepTalking, print } from "../../command-line/terminal.ts";
 import { createBudget } from "../engine/events.ts";
 
-type Options = Omit<InputOf<typeof checkCommand>, "allow-unprotected" | "requests"> & {
+type Options = Omit<InputOf<typeof checkCommand>, "allow-unprotected" | "requests" | "network"> & {
+  readonly network?: string | undefined;
   readonly "allow-unprotected"?: boolean;
   readonly requests?: number | undefined;
 };
@@ -20,7 +22,8 @@ const ofRelease = (release: string): string =>
 
 /** Says what differs; with `watch` again and again, but only what changed since. */
 export async function main(options: Options): Promise<void> {
-  const { parameters, rpc, from, watch, "allow-unprotected": allowsUnprotected = false } = options;
+  const { parameters, network, from, watch, "allow-unprotected": allowsUnprotected = false } = options;
+  const rpc = network === undefined ? options.rpc : await readNetworkUrl(network);
   const budget = createBudget(options.requests);
   let mark = "";
   const subject = await keepTalking(() =>

@@ -1,4 +1,5 @@
 import { computeAddress } from "ethers";
+import type { SigningKey } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { keepTalking, print } from "../../command-line/terminal.ts";
 import { DeployError, readKey } from "../engine/chain.ts";
@@ -12,6 +13,7 @@ import { readDeleveragerTarget } from "../targets/deleverager/target.ts";
 import { toGateTarget } from "../targets/gate/target.ts";
 import { describeSigners, readPoolTarget } from "../targets/pool/target.ts";
 import { readReplacementTarget } from "../targets/replacement/target.ts";
+import { readNetworkKey, readNetworkUrl } from "./network.ts";
 import type { deployCommand, InputOf } from "./options.ts";
 import { openGate } from "../targets/gate/open.ts";
 import { isGateAlone, readGateParameters } from "../schemas/gate.ts";
@@ -19,7 +21,10 @@ import { openDeployment } from "../targets/pool/open.ts";
 import type { OpenDeployment } from "../targets/pool/open.ts";
 import { ParametersError, horizonProblem } from "../parameters.ts";
 
-type Options = Omit<InputOf<typeof deployCommand>, "requests"> & { readonly requests?: number | undefined };
+type Options = Omit<InputOf<typeof deployCommand>, "requests" | "network"> & {
+  readonly requests?: number | undefined;
+  readonly network?: string | undefined;
+};
 
 /** A horizon that nodes do not score may stay where a live deployment has it already. */
 async function checkHorizon(
@@ -46,10 +51,21 @@ async function showCondition({ input, plan }: OpenDeployment): Promise<void> {
 }
 
 /** Plans, and with `send` carries out what the key may sign; ends with what others have to. */
-export const main = (args: Options): Promise<void> => keepTalking(() => deploy(args));
+export async function main(args: Options): Promise<void> {
+  // Hardhat's keystore may ask for its password, so nothing else is printed meanwhile.
+  const rpc = args.network === undefined ? args.rpc : await readNetworkUrl(args.network);
+  const key = await findKey(args);
 
-async function deploy(args: Options): Promise<void> {
-  const key = args.key === undefined ? undefined : await readKey(args.key, args["password-file"]);
+  await keepTalking(() => deploy({ ...args, rpc }, key));
+}
+
+async function findKey({ key, network, from, send, ...args }: Options): Promise<SigningKey | undefined> {
+  if (key !== undefined) return readKey(key, args["password-file"]);
+
+  return network !== undefined && (send || from === undefined) ? readNetworkKey(network) : undefined;
+}
+
+async function deploy(args: Options, key: SigningKey | undefined): Promise<void> {
   const signer = key && computeAddress(key);
   if (signer !== undefined && args.from !== undefined && lowerHex(args.from) !== lowerHex(signer)) {
     throw new DeployError(

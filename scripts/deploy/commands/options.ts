@@ -30,12 +30,25 @@ const rpc = {
   value: URL_OF_ENDPOINT,
   default: "http://127.0.0.1:8545",
 } as const;
+const network = {
+  about: "a network of hardhat.config.ts in the place of --rpc, such as sepolia; in a clone only",
+  value: text("NAME", "the name of a network"),
+} as const;
 const passwordFile = { about: "password of the keystore", value: FILE } as const;
 const requests = {
   about:
     "the requests after which the search of the deployment's events ends (default: a short search is finished)",
   value: whole(0, Infinity),
 } as const;
+
+function refuseTwoEndpoints<Values extends { readonly rpc: string; readonly network: string | undefined }>(
+  values: Values,
+): Values {
+  if (values.network !== undefined && values.rpc !== rpc.default)
+    throw new UsageError("--network and --rpc both name the endpoint: leave one away");
+
+  return values;
+}
 
 export const deployCommand = defineCommand({
   call: "npx breakwater deploy",
@@ -46,14 +59,18 @@ stands. What takes rights that the deployer lacks is written as a proposal. depl
   options: {
     parameters,
     rpc,
-    key: { about: "who deploys and pays: keystore://FILE or file://FILE", value: KEY },
+    network,
+    key: {
+      about: "who deploys and pays: keystore://FILE or file://FILE (default: the first account of --network)",
+      value: KEY,
+    },
     "password-file": passwordFile,
     from: { about: "plans for this deployer without its key", value: ADDRESS },
     send: { about: "carries the plan out" },
     requests,
   },
   example: "--parameters deployments/parameters/ethereum.json --rpc https://… --key keystore://deployer.json",
-  read: (values) => values,
+  read: (values) => refuseTwoEndpoints(values),
 });
 
 export const draftCommand = defineCommand({
@@ -78,13 +95,14 @@ and policies, a line each. Ends with exit code 1 where anything differs, or is n
   options: {
     parameters,
     rpc,
+    network,
     from: { about: "who deployed, where deployments/ has no record of it", value: ADDRESS },
     watch: { about: "goes on, and shows what changes" },
     "allow-unprotected": { about: "only notes a vault's money that no freeze reaches" },
     requests,
   },
   example: "--parameters deployments/parameters/ethereum.json --rpc https://…",
-  read: (values) => values,
+  read: (values) => refuseTwoEndpoints(values),
 });
 
 export const marketCommand = defineCommand({

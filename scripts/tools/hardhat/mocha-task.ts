@@ -4,7 +4,7 @@ import type { HardhatRuntimeEnvironment } from "hardhat/types/hre";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult, successfulResult } from "hardhat/utils/result";
 import Mocha from "mocha";
-import { createReporter, wantsSummary } from "./summary.ts";
+import { countRun, createReporter, wantsSummary } from "./summary.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {
@@ -23,10 +23,10 @@ const mochaTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
   const files = testFiles.length === 0 ? all : testFiles.map((file) => resolve(file));
   // Hardhat's own runner collects what these options print.
   if (coverage || gasStats || gasStatsJson !== undefined || options.grepExclude !== undefined)
-    return (await runSuper({ ...given, testFiles: files })) as unknown;
+    return countRun(await runSuper({ ...given, testFiles: files }));
   if (!noCompile) await hre.tasks.getTask("build").run({});
 
-  return runOnEveryCore(files, options, hre);
+  return countRun(await runOnEveryCore(files, options, hre));
 };
 
 /** In parallel Hardhat's runner would load each file twice, and start every process of a test through a transpiler. */

@@ -50,15 +50,21 @@ function noteRoots(jobs: Iterable<CompilationJob>): void {
 const REPORT_S = 10;
 let compiled = 0;
 
+const HINT_S = 35;
+const NATIVE_HINT =
+  "  This compiler is WebAssembly. With BREAKWATER_SOLC=download, Hardhat fetches the faster native one.\n";
+
 /** Says how many of so many jobs have ended, until the function that it returns is called. */
-function showProgress(total: number): () => void {
+function showProgress(total: number, isSlow: boolean): () => void {
   const [begun, before] = [performance.now(), compiled];
   const report = (): void => {
     const seconds = Math.round((performance.now() - begun) / 1_000);
     process.stderr.write(`  ${compiled - before} of ${total} parts compiled after ${seconds} s\n`);
   };
   const timer = setInterval(report, REPORT_S * 1_000);
+  const hint = setTimeout(() => isSlow && process.stderr.write(NATIVE_HINT), HINT_S * 1_000);
   return () => {
+    clearTimeout(hint);
     clearInterval(timer);
     if (total > 0) report();
   };
@@ -85,6 +91,10 @@ const configHooks: Partial<ConfigHooks> = {
         if (part !== undefined) overrides[file] ??= part.compiler;
       }
     }
+
+    // Ignition and `verify` build with the profile `production`, for which Hardhat would drop our settings.
+    const { profiles } = resolved.solidity;
+    if (profiles["default"] !== undefined) profiles["production"] = profiles["default"];
     return resolved;
   },
 };
@@ -114,7 +124,10 @@ const solidityHooks: Partial<SolidityHooks> = {
     const jobs = new Set(planned.success ? planned.compilationJobsPerFile.values() : []);
     noteRoots(jobs);
 
-    const endProgress = showProgress(jobs.size);
+    const endProgress = showProgress(
+      jobs.size,
+      [...jobs].some(({ solcConfig }) => /soljson\.[jt]s$/.test(solcConfig.path ?? "")),
+    );
     try {
       return await next(context, files, { concurrency: availableParallelism(), ...options });
     } finally {

@@ -1,6 +1,7 @@
 // What `npm test` prints instead of every test's title: progress, failures, and a table by scope.
 import { relative } from "node:path";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
+import { errorResult } from "hardhat/utils/result";
 import Mocha from "mocha";
 import { table } from "../../report/markdown.ts";
 import { SCOPES, listTests } from "../scopes.ts";
@@ -23,6 +24,19 @@ const SOLIDITY_OUTCOMES: Readonly<Record<string, Outcome>> = { Success: "passed"
 const PROGRESS_MS = 15_000;
 
 const results: { readonly file: string; readonly outcome: Outcome }[] = [];
+
+let ranTests = 0;
+
+type RunResult = Partial<Record<"value" | "error", { readonly summary?: Partial<Record<Outcome, number>> }>>;
+
+/** Counts the tests in what one of Hardhat's runners returns, and passes that on. */
+export function countRun(result: unknown): unknown {
+  const { value, error } = (result ?? {}) as RunResult;
+  const { passed = 0, failed = 0 } = (value ?? error)?.summary ?? {};
+
+  ranTests += passed + failed;
+  return result;
+}
 
 const countOutcomes = (some: typeof results): number[] =>
   OUTCOMES.map((wanted) => some.filter(({ outcome }) => outcome === wanted).length);
@@ -70,7 +84,7 @@ export const createReporter = (files: readonly string[]): Mocha.ReporterConstruc
 
 /** Hardhat's runner of Solidity tests takes no reporter. Its failures are printed by the task `test`, so nothing is lost. */
 export const runSolidityTests: TaskOverrideActionFunction = async (given, _hre, runSuper) => {
-  if (!wantsSummary) return (await runSuper(given)) as unknown;
+  if (!wantsSummary) return countRun(await runSuper(given));
 
   console.log("Running Solidity tests");
   const write = process.stdout.write.bind(process.stdout);
@@ -86,7 +100,7 @@ export const runSolidityTests: TaskOverrideActionFunction = async (given, _hre, 
       results.push({ file, outcome: SOLIDITY_OUTCOMES[status] ?? "failed" });
   }
 
-  return result;
+  return countRun(result);
 };
 
 /** A file of several scopes counts for the chosen one, or else for the first. */
@@ -110,6 +124,12 @@ function renderScopes(): string {
 
 export const runAllTests: TaskOverrideActionFunction = async (given, _hre, runSuper) => {
   const result: unknown = await runSuper(given);
+  const { grep } = given as { readonly grep?: string };
+  if (grep !== undefined && ranTests === 0) {
+    console.error(`No test's name matches --grep ${grep}: check the pattern.`);
+    return errorResult();
+  }
+
   if (wantsSummary)
     console.log(
       results.length === 0 ? "No test has run." : `${renderScopes()}\n\nWith --list, every test is named.`,

@@ -26,6 +26,7 @@ describe("npm start, its arguments", () => {
     [["--kill", "8"], '--kill must be a whole number from 0 to 7, not "8"'],
     [["--port", "70000"], "--port must be a whole number from 0 to 65535"],
     [["--recording", "run.jsonl", "--json"], "--recording shows what was run"],
+    [["--quick", "--scenario", "governance"], "--quick shortens the replay of a crisis"],
     [["--data", "d"], "--data needs --from and --to"],
     [["--from", "2020-03-11T00"], "--from and --to belong to --data"],
     [

@@ -24,21 +24,37 @@ it("is broken", () => { throw new Error("a reason in Mocha"); });`,
   "test/unloadable.test.ts": 'throw new Error("a reason at the start");',
 };
 
-describe("The summary of npm test", () => {
-  it("gives the reason of each failure, only counts the other tests, and fails", () => {
-    const cwd = mkdtempSync(join(tmpdir(), "breakwater-summary-"));
-    mkdirSync(join(cwd, "test"));
-    symlinkSync(join(ROOT, "node_modules"), join(cwd, "node_modules"));
-    for (const [file, text] of Object.entries(FILES)) writeFileSync(join(cwd, file), text);
+function runSample(...args: string[]) {
+  const cwd = mkdtempSync(join(tmpdir(), "breakwater-summary-"));
+  mkdirSync(join(cwd, "test"));
+  symlinkSync(join(ROOT, "node_modules"), join(cwd, "node_modules"));
+  for (const [file, text] of Object.entries(FILES)) writeFileSync(join(cwd, file), text);
 
-    const env = { PATH: process.env["PATH"], CI: "true", NO_COLOR: "1", BREAKWATER_TEST_SUMMARY: "true" };
-    const args = [
-      "node_modules/.bin/hardhat",
-      "test",
+  const env = { PATH: process.env["PATH"], CI: "true", NO_COLOR: "1", BREAKWATER_TEST_SUMMARY: "true" };
+  const result = spawnSync(process.execPath, ["node_modules/.bin/hardhat", "test", ...args], {
+    cwd,
+    env,
+    encoding: "utf8",
+  });
+  rmSync(cwd, { recursive: true });
+
+  return result;
+}
+
+describe("The summary of npm test", () => {
+  for (const file of ["test/Sample.t.sol", "test/sample.test.ts"])
+    it(`fails only where --grep matches no test of ${file}`, () => {
+      expect(runSample(file, "--grep", "Quiet").status).to.equal(0);
+
+      const { status, stderr } = runSample(file, "--grep", "Nowhere");
+      expect(stderr).to.contain("No test's name matches --grep Nowhere");
+      expect(status).to.equal(1);
+    });
+
+  it("gives the reason of each failure, only counts the other tests, and fails", () => {
+    const { status, stdout, stderr } = runSample(
       ...Object.keys(FILES).filter((file) => file.startsWith("test/")),
-    ];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
-    rmSync(cwd, { recursive: true });
+    );
 
     expect(stdout, stderr).to.contain("a reason in Solidity").and.contain("a reason in Mocha");
     expect(stdout)

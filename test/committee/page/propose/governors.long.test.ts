@@ -137,7 +137,7 @@ describe("The form for proposals", function () {
 
     await score(5_00);
     await dao.execute(proposal);
-    const [, collateralFactor] = (await read("markets", weth.address)) as unknown[];
+    const [, collateralFactor] = await read<unknown[]>("markets", weth.address);
     expect(collateralFactor).to.equal(parseEther("0.78"));
   });
 });

@@ -1,0 +1,48 @@
+import { rmSync } from "node:fs";
+import { expect } from "chai";
+import { network } from "hardhat";
+import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
+import type { RpcServer } from "../../../../scripts/local-chain/rpc.ts";
+import { FILE, KEYS, aTrial } from "../../../fixtures/aTrial.ts";
+
+describe("npx breakwater deploy and check with --network", function () {
+  this.timeout(600_000);
+  let server: RpcServer;
+  let trial: Awaited<ReturnType<typeof aTrial>>;
+
+  const run = (command: string, ...words: string[]): Promise<string> =>
+    trial.command(command, "--parameters", FILE, ...words).catch(String);
+
+  before(async () => {
+    server = await serveRpc((await network.create()).provider, 0);
+    trial = await aTrial(`http://127.0.0.1:${server.port}`);
+  });
+
+  after(async () => {
+    delete process.env["SEPOLIA_RPC_URL"];
+    delete process.env["SEPOLIA_PRIVATE_KEY"];
+    await server.close();
+    rmSync(trial.folder, { recursive: true });
+  });
+
+  it("name what is missing or wrong, and never the key", async () => {
+    expect(await run("check", "--network", "goerli")).to.contain('Hardhat has no network "goerli"');
+    expect(await run("check", "--network", "sepolia", "--rpc", "http://127.0.0.1:1")).to.contain(
+      "leave one away",
+    );
+    expect(await run("check", "--network", "sepolia")).to.contain("npx hardhat keystore set SEPOLIA_RPC_URL");
+
+    process.env["SEPOLIA_RPC_URL"] = `http://127.0.0.1:${server.port}`;
+    process.env["SEPOLIA_PRIVATE_KEY"] = `${KEYS.deployer}z`;
+    expect(await run("deploy", "--network", "sepolia"))
+      .to.contain("The key of the network sepolia")
+      .and.not.contain(KEYS.deployer.slice(2, 20));
+  });
+
+  it("take the endpoint and the deployer from Hardhat's variables", async () => {
+    process.env["SEPOLIA_PRIVATE_KEY"] = KEYS.deployer;
+
+    expect(await run("deploy", "--network", "sepolia", "--send")).to.contain("proposal");
+    expect(await run("check", "--network", "sepolia")).to.contain("ok    code of RiskOracle");
+  });
+});
