@@ -68,8 +68,8 @@ export interface SetSwitch {
   readonly lifts?: readonly Call[];
   /** Otherwise what a proposal has to set again. `restored` is an LTV that the pool itself has kept. */
   readonly zeroed?: readonly (Scope & { readonly parameter: "ltv" | "supplyCap" | "restored" })[];
-  /** The address by which a call that sets them names the asset, if not by its token. */
-  readonly namedAs?: Hex;
+  /** The addresses by which a call that sets them names the asset, if not by its token. */
+  readonly namedAs?: readonly Hex[];
   /** What its lifting needs besides, and no line of a proposal does. */
   readonly leftOut?: string;
   /** Of a freeze: the switches that it stands for, and that outlast its own lifting. */

@@ -15,6 +15,7 @@ import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimeli
 import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { pinHead, readAlertsLifting, sendLines } from "./owner.ts";
+import type { PoolWithALoan } from "../fixtures/adapters/compoundV2World.ts";
 import { describeRows } from "./suite.ts";
 import type { GuardedPool } from "./suite.ts";
 
@@ -86,6 +87,21 @@ async function finishRaise(
   );
 }
 
+async function listStops(guarded: GuardedPool) {
+  const assets = Object.fromEntries(
+    guarded.markets.map(({ subject }) => [subject, { depthUsd: 0, soldIn: [] }]),
+  );
+  const pools = aPoolConfig(guarded.pool.address).map((config) => ({ ...config, assets, gasUsd: 0 }));
+
+  return readStops({ config: { chain: { chainId: 1, multicall: "0x" }, pools } }, await pin(guarded));
+}
+
+async function pauseComet({ pool }: GuardedPool, ...flags: readonly boolean[]): Promise<void> {
+  const market = new Contract(pool.address, ["function pause(bool, bool, bool, bool, bool)"], pool.owner);
+
+  await market.getFunction("pause")(...flags);
+}
+
 describeRows("A proposal's lines work on every protocol", (openRow, name) => {
   // It has no settings that a line could know.
   if (name === "basic") return;
@@ -137,14 +153,7 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
     await guarded.order(RUNG.freeze);
     const { lines } = (await suggest(0))!;
 
-    const assets = Object.fromEntries(
-      guarded.markets.map(({ subject }) => [subject, { depthUsd: 0, soldIn: [] }]),
-    );
-    const pools = aPoolConfig(guarded.pool.address).map((config) => ({ ...config, assets, gasUsd: 0 }));
-    const stops = await readStops(
-      { config: { chain: { chainId: 1, multicall: "0x" }, pools } },
-      await pin(guarded),
-    );
+    const stops = await listStops(guarded);
     expect(listReopened(stops, { calls: [{ target: address, data: "0x12345678" }] })).to.deep.equal([]);
 
     // On Aave, the other lines need the first.
@@ -159,6 +168,35 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
     }
   });
 
+  if (name === "compoundV2")
+    it("knows the reopening of an asset's second market", async () => {
+      const guarded = await openRow();
+      const { pool, wbtc } = guarded.pool.world as PoolWithALoan;
+      const second = await pool.listMarket({
+        symbol: "WBTC",
+        decimals: 8,
+        usd: 0,
+        factor: 0.3,
+        token: wbtc.token,
+        feed: wbtc.feed,
+      });
+      await guarded.order(RUNG.freeze);
+
+      const data = pool.comptroller.interface.encodeFunctionData("_setMintPaused", [second.address, false]);
+      const calls = [{ target: lowerHex(guarded.pool.address), data: lowerHex(data) }];
+      expect(listReopened(await listStops(guarded), { calls })).to.have.length(1);
+    });
+
+  if (name === "cometNext")
+    it("names a stop of the whole pool that the reopening of one asset leaves", async () => {
+      const guarded = await openRow();
+      const suggest = await followTimeline(guarded);
+      await guarded.order(RUNG.freeze);
+      await pauseComet(guarded, true, true, true, true, true);
+
+      expect((await suggest(0))!.notes!.join()).to.contain('add the line "unfreeze the pool"');
+    });
+
   // It writes all of its pauses in one call.
   if (name === "comet")
     for (const [line, left] of [
@@ -168,12 +206,7 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
       it(`leaves every other stop with the line "${line}"`, async () => {
         const guarded = await openRow();
         const { protocol, address } = await open(guarded);
-        const market = new Contract(
-          address,
-          ["function pause(bool, bool, bool, bool, bool)"],
-          guarded.pool.owner,
-        );
-        await market.getFunction("pause")(false, false, false, true, true);
+        await pauseComet(guarded, false, false, false, true, true);
         await guarded.order(RUNG.freeze);
 
         const { warnings } = await enact(guarded, [line]);

@@ -26,10 +26,11 @@ interface Stop extends PoolAsset {
 }
 
 /** A call ends a stop if it lifts its switch. Where the stop is a value of zero, any call that names the asset may. */
-function toEnding({ asset, isEndedBy, lifts = [], zeroed, namedAs = asset }: SetSwitch): Stop["isEndedBy"] {
+function toEnding({ asset, isEndedBy, lifts = [], zeroed, namedAs = [asset] }: SetSwitch): Stop["isEndedBy"] {
   const isLifting = isEndedBy ?? matchCalls(...lifts);
 
-  return (call) => isLifting(call) || (zeroed !== undefined && call.data.includes(namedAs.slice(2)));
+  return (call) =>
+    isLifting(call) || (zeroed !== undefined && namedAs.some((name) => call.data.includes(name.slice(2))));
 }
 
 async function readPoolStops(config: PoolConfig, at: PinnedRpc): Promise<Stop[]> {
@@ -96,7 +97,9 @@ function warnOfAsset(
     own !== undefined && !(own.isBlind ?? own.secondPrices === 0) && own.hasLostSources !== true;
   return isJudged
     ? []
-    : [`This node cannot tell whether the pool's price of ${name} is right: check it before the vote.`];
+    : [
+        `This node cannot tell whether the ${asset === pool ? "prices of the pool are" : `pool's price of ${name} is`} right: check that before the vote.`,
+      ];
 }
 
 export function warnOfReopening(

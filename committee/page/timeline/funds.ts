@@ -3,7 +3,7 @@ import { readOptionalViews, readView, readViews, silence } from "../../chain/vie
 import { DAY_S, formatTokens, readRewards } from "../../drafts/funds.ts";
 import { BLANK, writeRate } from "../../drafts/lines.ts";
 import { WORD } from "../../jobs/hooks/funds/due.ts";
-import { REASON, STANDSTILLS, findBlockage } from "../../jobs/hooks/funds/obstacles.ts";
+import { REASON, findObstacle } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
@@ -162,18 +162,15 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
     : `The funds move to the refuge when ${score} is ${percent(Number(edge.enter))} or more for ${countRounds(edge.dwell)}.`;
 
   const isReturning = isInRefuge && direction !== OUT;
-  const [source, sink] = isReturning ? [edge.refuge, edge.from] : [edge.from, edge.refuge];
   const hasFunds = isReturning || from.assets >= edge.minMove;
-  const move = { source, sink, holder, minMove: edge.minMove, rebalancer: address };
   const overdue =
     hasFunds && direction === (isReturning ? BACK : OUT)
       ? `a move ${isReturning ? "back" : "to the refuge"} is due, and has not happened yet`
       : undefined;
 
   const standstill =
-    STANDSTILLS.get(reason) ??
+    (await findObstacle(address, edgeId, (views) => readOptionalViews(views, at))) ??
     WAITS.get(reason) ??
-    (await findBlockage(move, (views) => readOptionalViews(views, at))) ??
     overdue;
 
   return {

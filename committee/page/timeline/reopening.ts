@@ -117,11 +117,14 @@ export function suggestEnding(
   if (limit.ending !== undefined) return undefined;
 
   const stops = all.filter(isSwitch);
-  const beside = stops.filter((one) => one.pool === pool && one.asset === limit.asset && one !== limit);
-  const { lifted, kept } =
-    limit.setting === "frozen"
-      ? divideSwitches(limit, stops, tables)
-      : { lifted: [], kept: beside.filter(({ mayBeUsual }) => mayBeUsual !== true) };
+  const { lifted, kept: ofFreeze } =
+    limit.setting === "frozen" ? divideSwitches(limit, stops, tables) : { lifted: [], kept: [] };
+  const standing = stops.filter(
+    (one) => one.pool === pool && [limit.asset, pool].includes(one.asset) && one.mayBeUsual !== true,
+  );
+  const kept = [...new Set([...ofFreeze, ...standing])].filter(
+    (one) => one !== limit && !lifted.includes(one),
+  );
   const switches = [limit, ...lifted];
   const lines = [...new Set(switches.flatMap((one) => writeLines(one, tables)))];
 

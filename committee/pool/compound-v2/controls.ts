@@ -170,13 +170,17 @@ async function readAssetSwitches(
   const each = await Promise.all(markets.map((market) => readMarketSwitches(pool, venus, market, at)));
   const set = (each[0] ?? [])
     .filter(({ setting }) => each.every((its) => its.some((one) => one.setting === setting)))
-    .map((first) => ({
-      ...first,
-      calls: each.flat().flatMap(({ setting, calls = [] }) => (setting === first.setting ? calls : [])),
-      ...(first.lifts && {
-        lifts: each.flat().flatMap(({ setting, lifts = [] }) => (setting === first.setting ? lifts : [])),
-      }),
-    }));
+    .map((first): SetSwitch => {
+      const same = each.flat().filter(({ setting }) => setting === first.setting);
+
+      return {
+        ...first,
+        calls: same.flatMap(({ calls = [] }) => calls),
+        ...(first.lifts && { lifts: same.flatMap(({ lifts = [] }) => lifts) }),
+        ...(first.isEndedBy && { isEndedBy: (call) => same.some(({ isEndedBy }) => isEndedBy?.(call)) }),
+        ...(first.namedAs && { namedAs: same.flatMap(({ namedAs = [] }) => namedAs) }),
+      };
+    });
 
   const supply = set.find(({ setting }) => setting === "supply-off");
   const borrowing = set.find(({ setting }) => setting === "borrowing-off");
@@ -239,7 +243,7 @@ async function readZeroFactors(
   if (collateralFactor > 0n)
     return ofEModes.length === 0
       ? []
-      : [{ asset, setting: "emode-off", calls: ofEModes, zeroed, namedAs: address }];
+      : [{ asset, setting: "emode-off", calls: ofEModes, zeroed, namedAs: [address] }];
 
   const call =
     venus === null
@@ -252,7 +256,7 @@ async function readZeroFactors(
       mayBeUsual: threshold === 0n,
       calls: [`${call} on the comptroller ${pool}`, ...ofEModes],
       zeroed: [{ parameter: "ltv" }, ...zeroed],
-      namedAs: address,
+      namedAs: [address],
     },
   ];
 }

@@ -9,7 +9,7 @@ import type { Hex } from "../../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";
 import { decodeAnswers, readPending, simulate } from "../pending.ts";
 import type { PendingDeps } from "../pending.ts";
-import { REASON, STANDSTILLS, findBlockage } from "./obstacles.ts";
+import { REASON, findObstacle } from "./obstacles.ts";
 
 export interface FundDeps extends PendingDeps {
   readonly rpc: Pick<Rpc, "callPending" | "send" | "head">;
@@ -139,40 +139,36 @@ export async function findEdgeDue(
   listed: readonly Hex[],
   deps: FundDeps,
 ): Promise<Due> {
+  const obstacle = await findObstacle(address, edgeId, (views) => readPending(views, deps));
+  const others = listed.filter((id) => id !== edgeId);
+  const due = await findEdgeCall(address, edgeId, others, deps);
+
+  return obstacle === undefined
+    ? due
+    : { ...due, problem: `${obstacle}. Run check, and after any deploy run config` };
+}
+
+async function findEdgeCall(address: Hex, edgeId: Hex, others: readonly Hex[], deps: FundDeps): Promise<Due> {
   const rebalancer = rebalancerAbi.at(address);
   // With no shares, this counts the round and moves nothing.
   const count = rebalancer.rebalanceUpTo(edgeId, 0);
-  const [preview, edge, holder, before] = await readPending(
+  const [preview, edge, holder, total, before, , after] = await readPending(
     [
       rebalancer.preview(edgeId),
       rebalancer.edgeOf(edgeId),
       rebalancer.treasury(),
+      rebalancer.totalCap(),
+      rebalancer.stateOf(edgeId),
+      count,
       rebalancer.stateOf(edgeId),
     ],
     deps,
   );
-  if (preview === null || edge === null || holder === null || before === null) return UNREAD;
-
-  const others = listed.filter((id) => id !== edgeId);
-  const standstill = STANDSTILLS.get(preview.reason);
-  if (standstill !== undefined) {
-    const isReplaced =
-      !before.enabled && (await listWorking(address, others, deps)).some(({ from }) => from === edge.from);
-
-    return isReplaced ? {} : { problem: `${standstill}. Run check, and then config` };
-  }
-
-  const [, after] = await readPending([count, rebalancer.stateOf(edgeId)], deps);
-  if (after === null) return UNREAD;
+  if (!preview || !edge || !holder || !total || !before || !after) return UNREAD;
 
   const isLeaving = after.highRow > 0n;
-  if (!isLeaving && (after.calmRow === 0n || after.outstanding === 0n)) {
-    // The DAO should learn before a crash that nothing could move in it.
-    const move = { source: edge.from, sink: edge.refuge, holder, minMove: edge.minMove, rebalancer: address };
-    const problem = await findBlockage(move, (views) => readPending(views, deps));
-
-    return problem === undefined ? {} : { problem };
-  }
+  const isBraked = !after.enabled || edge.dailyCap < edge.minMove || total.dailyCap < edge.minMove;
+  if (isBraked || (!isLeaving && (after.calmRow === 0n || after.outstanding === 0n))) return {};
 
   const source = isLeaving ? edge.from : edge.refuge;
   const held = await readHeld(source, holder, isLeaving ? null : after.outstanding, deps);
@@ -189,8 +185,7 @@ export async function findEdgeDue(
     return { ...counting, problem: "a vault does not tell what its shares are worth, so nothing moves" };
   if (preview.reason !== REASON.none) return counting;
 
-  const [total] = await readPending([rebalancer.totalCap()], deps);
-  const room = [after.leftToday, total?.leftToday ?? 0n, held.assets].reduce((a, b) => (a < b ? a : b));
+  const room = [after.leftToday, total.leftToday, held.assets].reduce((a, b) => (a < b ? a : b));
   if (room < edge.minMove) return counting;
 
   const shares = (held.shares * room) / held.assets;
@@ -203,8 +198,7 @@ export async function findEdgeDue(
 
   return {
     ...counting,
-    problem:
-      "the funds cannot move: a vault refuses, the move would lose too much, or the treasury has not approved its shares",
+    problem: "the funds cannot move: a vault refuses, or the move would lose too much",
   };
 }
 

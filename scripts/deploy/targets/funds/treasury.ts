@@ -1,7 +1,8 @@
 // The rebalancers that move a treasury's funds between vaults.
 import { AbiCoder, MaxUint256, dataSlice, getAddress, keccak256 } from "ethers";
 import type { BaseContract } from "ethers";
-import { REASON, findBlockage } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
+import type { Answers } from "../../../../committee/chain/views.ts";
+import { REASON, findVaultLimit } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
 import { rebalancerAbi } from "../../../../committee/lib/abi.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../../committee/lib/token.ts";
 import type { TreasuryRebalancer } from "../../../../types/ethers-contracts/index.ts";
@@ -119,8 +120,10 @@ async function listBlockages(
   holder: string,
 ): Promise<string[]> {
   const found = edges.map(async ({ from, refuge, minMove }, place) => {
-    const blockage = await findBlockage({ source: from, sink: refuge, holder, minMove }, (views) =>
-      Promise.all(views.map((view) => answerOf(plan, view))),
+    const blockage = await findVaultLimit(
+      { source: from, sink: refuge, holder, minMove },
+      async (views) =>
+        (await Promise.all(views.map((view) => answerOf(plan, view)))) as Answers<typeof views>,
     );
 
     return blockage === undefined

@@ -180,22 +180,45 @@ describe("The nodes' calls of the treasury", () => {
     "no longer approved": ({ asDao, refuge }) => asDao.dropVault(refuge),
     "has not approved its shares": ({ from, treasury, rebalancer }) =>
       from.connect(treasury).approve(rebalancer, 0),
+    "shares of both vaults": ({ refuge, treasury, rebalancer }) =>
+      refuge.connect(treasury).approve(rebalancer, 0),
+    "not all can move": ({ from, treasury, rebalancer }) => from.connect(treasury).approve(rebalancer, 1),
+    "a daily cap is below": ({ asDao, edgeId }) => asDao.lowerEdgeCap(edgeId, 0),
+    "below the least move": ({ asDao }) => asDao.lowerTotalCap(0),
     "has another event": ({ scripted, market }) => scripted.list({ ...market, horizon: 72 * HOUR }),
   };
 
-  for (const [words, hinder] of Object.entries(OBSTACLES))
-    it(`are missed by the health check and on Markets, already in calm, with "${words}"`, async () => {
-      const treasury = await deployRebalancer(connection, { canFail: false });
-      const hooks = { treasury: [listEdge(treasury)] };
-      const play = await aRoundOf(hooks, treasury.score);
-      expect((await play(CALM)).problems).to.deep.equal([]);
-      expect((await readMarkets(hooks))[0]).to.include({ isUnusual: false });
+  type Play = Awaited<ReturnType<typeof aRoundOf>>;
+  const STATES: Readonly<Record<string, (treasury: Treasury, play: Play) => Promise<unknown>>> = {
+    "before any move": () => Promise.resolve(),
 
-      await hinder(treasury);
+    async "with funds in the refuge"(_, play) {
+      for (const bps of [HIGH, HIGH]) await play(bps);
+    },
 
-      expect((await play(CALM)).problems.join()).to.contain(words);
-      expect((await readMarkets(hooks))[0]!.ending).to.contain(words);
-    });
+    async "with a rest in the refuge"({ token, refuge }, play) {
+      for (const bps of [HIGH, HIGH]) await play(bps);
+      await token.mint(refuge, UNIT / 10n);
+      await networkHelpers.time.increase(2 * DAY);
+      for (let round = 0; round < POLICY.calmDwell; round++) await play(CALM);
+    },
+  };
+
+  for (const [state, reach] of Object.entries(STATES))
+    for (const [words, hinder] of Object.entries(OBSTACLES))
+      it(`are missed by the health check and on Markets, in calm and ${state}: "${words}"`, async () => {
+        const treasury = await deployRebalancer(connection, { canFail: false });
+        const hooks = { treasury: [listEdge(treasury)] };
+        const play = await aRoundOf(hooks, treasury.score);
+        await reach(treasury, play);
+        expect((await play(CALM)).problems).to.deep.equal([]);
+        expect((await readMarkets(hooks))[0]!.ending).to.match(/^The funds (?:move|return)/);
+
+        await hinder(treasury);
+
+        expect((await play(CALM)).problems.join()).to.contain(words);
+        expect((await readMarkets(hooks))[0]!.ending.toLowerCase()).to.contain(words.toLowerCase());
+      });
 
   it("are shown as due on Markets while a vault refuses them", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
