@@ -16,6 +16,7 @@ export const tokenVaultAbi = new Abi([
   "function asset() view returns (address)",
   "function balanceOf(address owner) view returns (uint256)",
   "function convertToAssets(uint256 shares) view returns (uint256)",
+  "function convertToShares(uint256 assets) view returns (uint256)",
   "function deposit(uint256 assets, address receiver)",
   "function maxDeposit(address receiver) view returns (uint256)",
   "function maxRedeem(address owner) view returns (uint256)",

@@ -75,7 +75,9 @@ function readContractsTarball(): Buffer {
 }
 
 export function main({ folder, foundry }: Options): void {
-  const texts = listProjectFiles(foundry);
+  const texts = new Map(listProjectFiles(foundry));
+  // A new repository often has one.
+  if (findObstacle(join(folder, "README.md")) !== undefined) texts.delete("README.md");
   requireFree(folder, [...texts.keys(), CONTRACTS_TARBALL]);
 
   mkdirSync(folder, { recursive: true });

@@ -3,7 +3,7 @@ import { readOptionalViews, readView, readViews, silence } from "../../chain/vie
 import { DAY_S, formatTokens, readRewards } from "../../drafts/funds.ts";
 import { BLANK, writeRate } from "../../drafts/lines.ts";
 import { WORD } from "../../jobs/hooks/funds/due.ts";
-import { REASON, findObstacle } from "../../jobs/hooks/funds/obstacles.ts";
+import { REASON, listObstacles } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
@@ -168,16 +168,14 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
       ? `a move ${isReturning ? "back" : "to the refuge"} is due, and has not happened yet`
       : undefined;
 
-  const standstill =
-    (await findObstacle(address, edgeId, (views) => readOptionalViews(views, at))) ??
-    WAITS.get(reason) ??
-    overdue;
+  const obstacles = await listObstacles(address, edgeId, (views) => readOptionalViews(views, at));
+  const troubles = [WAITS.get(reason) ?? overdue ?? [], obstacles].flat();
 
   return {
     kind: "treasury",
     title: `The treasury has ${formatTokens(from.assets, token)} in ${from.name}, and ${formatTokens(refuge.assets, token)} in the refuge ${refuge.name}`,
-    isUnusual: isInRefuge || standstill !== undefined,
-    ending: `${standstill === undefined ? rule : sentence(standstill)} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
+    isUnusual: isInRefuge || troubles.length > 0,
+    ending: `${troubles.length === 0 ? rule : troubles.map(sentence).join(" ")} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
     ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
     ...(reason === REASON.halted && {
       proposal: {

@@ -9,7 +9,7 @@ import type { Hex } from "../../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";
 import { decodeAnswers, readPending, simulate } from "../pending.ts";
 import type { PendingDeps } from "../pending.ts";
-import { REASON, findObstacle } from "./obstacles.ts";
+import { REASON, listObstacles } from "./obstacles.ts";
 
 export interface FundDeps extends PendingDeps {
   readonly rpc: Pick<Rpc, "callPending" | "send" | "head">;
@@ -139,13 +139,14 @@ export async function findEdgeDue(
   listed: readonly Hex[],
   deps: FundDeps,
 ): Promise<Due> {
-  const obstacle = await findObstacle(address, edgeId, (views) => readPending(views, deps));
+  const obstacles = await listObstacles(address, edgeId, (views) => readPending(views, deps));
   const others = listed.filter((id) => id !== edgeId);
   const due = await findEdgeCall(address, edgeId, others, deps);
 
-  return obstacle === undefined
+  const problem = [...obstacles, ...(due.problem === undefined ? [] : [due.problem])].join("; ");
+  return obstacles.length === 0
     ? due
-    : { ...due, problem: `${obstacle}. Run check, and after any deploy run config` };
+    : { ...due, problem: `${problem}. Run check, and after any deploy run config` };
 }
 
 async function findEdgeCall(address: Hex, edgeId: Hex, others: readonly Hex[], deps: FundDeps): Promise<Due> {
@@ -167,8 +168,10 @@ async function findEdgeCall(address: Hex, edgeId: Hex, others: readonly Hex[], d
   if (!preview || !edge || !holder || !total || !before || !after) return UNREAD;
 
   const isLeaving = after.highRow > 0n;
-  const isBraked = !after.enabled || edge.dailyCap < edge.minMove || total.dailyCap < edge.minMove;
-  if (isBraked || (!isLeaving && (after.calmRow === 0n || after.outstanding === 0n))) return {};
+  const isCapped = edge.dailyCap < edge.minMove || total.dailyCap < edge.minMove;
+  // High rounds are counted under any cap, so that the funds leave as soon as it is raised.
+  const isReturning = after.calmRow > 0n && after.outstanding > 0n && !isCapped;
+  if (!after.enabled || !(isLeaving || isReturning)) return {};
 
   const source = isLeaving ? edge.from : edge.refuge;
   const held = await readHeld(source, holder, isLeaving ? null : after.outstanding, deps);

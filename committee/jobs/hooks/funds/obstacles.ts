@@ -4,6 +4,7 @@ import type { Answers } from "../../../chain/views.ts";
 import { rebalancerAbi } from "../../../lib/abi.ts";
 import type { View } from "../../../lib/calls.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";
+import { trueOf } from "../../../lib/words.ts";
 
 /** Of ITreasuryRebalancer.Reason. */
 export const REASON = {
@@ -35,44 +36,52 @@ interface Move {
   readonly minMove: bigint;
 }
 
-/** The rebalancer obeys both vaults' limits, which some vaults always give as 0. */
+/** Why a move in one direction could not be made. The rebalancer obeys the vaults' limits, which some always give as 0. */
 export async function findVaultLimit(
   { source, sink, holder, minMove }: Move,
   read: Read,
 ): Promise<string | undefined> {
-  const [room, shares, redeemable] = await read([
-    tokenVaultAbi.at(sink).maxDeposit(holder),
-    tokenVaultAbi.at(source).balanceOf(holder),
-    tokenVaultAbi.at(source).maxRedeem(holder),
+  const [paying, receiving] = [tokenVaultAbi.at(source), tokenVaultAbi.at(sink)];
+  const [room, shares, redeemable, least, sinkRate] = await read([
+    receiving.maxDeposit(holder),
+    paying.balanceOf(holder),
+    paying.maxRedeem(holder),
+    paying.convertToShares(minMove),
+    receiving.convertToAssets(1n),
   ]);
+  const [worth] = await read([paying.convertToAssets(shares ?? 0n)]);
 
-  if (room === null || redeemable === null) return "a vault does not tell its limits, so nothing can move";
-  if (room < minMove) return "the receiving vault's maxDeposit leaves no room, so nothing can move";
+  if (
+    room === null ||
+    shares === null ||
+    redeemable === null ||
+    least === null ||
+    sinkRate === null ||
+    worth === null
+  )
+    return "a vault does not tell its limits, or what its shares are worth";
+  if (room < minMove) return "the receiving vault's maxDeposit leaves no room";
 
-  return redeemable === 0n && shares !== 0n
-    ? "the paying vault's maxRedeem is 0, so nothing can move"
+  return shares >= least && redeemable < least
+    ? "the paying vault's maxRedeem is below the least move"
     : undefined;
 }
 
-/** As `check` does, this takes an approval for enough if it covers the present shares. */
-async function findMissingApproval(
-  vault: string,
-  holder: string,
-  spender: string,
-  read: Read,
-): Promise<string | undefined> {
-  const [allowance, shares] = await read([
-    tokenAbi.at(vault).allowance(holder, spender),
-    tokenAbi.at(vault).balanceOf(holder),
+/** The approval must cover the present shares, and those that the other vault's funds would buy. */
+async function isApproved({ source, sink, holder }: Move, spender: string, read: Read): Promise<boolean> {
+  const [allowance, shares, others] = await read([
+    tokenAbi.at(source).allowance(holder, spender),
+    tokenAbi.at(source).balanceOf(holder),
+    tokenAbi.at(sink).balanceOf(holder),
   ]);
-  const isApproved = allowance !== null && shares !== null && allowance > 0n && allowance >= shares;
+  const [coming] = await read([tokenVaultAbi.at(sink).convertToAssets(others ?? 0n)]);
+  const [more] = await read([tokenVaultAbi.at(source).convertToShares(coming ?? 0n)]);
 
-  return isApproved
-    ? undefined
-    : "the treasury has not approved its shares of both vaults, so not all can move";
+  return allowance !== null && allowance > 0n && allowance >= (shares ?? 0n) + (more ?? 0n);
 }
 
-export async function findObstacle(address: string, edgeId: string, read: Read): Promise<string | undefined> {
+/** Each names the direction that it concerns, because funds may well move in the other. */
+export async function listObstacles(address: string, edgeId: string, read: Read): Promise<string[]> {
   const rebalancer = rebalancerAbi.at(address);
   const [preview, edge, holder, state, total] = await read([
     rebalancer.preview(edgeId),
@@ -82,21 +91,26 @@ export async function findObstacle(address: string, edgeId: string, read: Read):
     rebalancer.totalCap(),
   ]);
   if (preview === null || edge === null || holder === null || state === null || total === null)
-    return "it does not answer";
+    return ["it does not answer"];
 
   const { from, refuge, minMove } = edge;
   const standstill = STANDSTILLS.get(preview.reason);
-  if (standstill !== undefined) return standstill;
+  if (standstill !== undefined) return [standstill];
   if (edge.dailyCap < minMove || total.dailyCap < minMove)
-    return "a daily cap is below the least move, so nothing moves";
+    return ["a daily cap is below the least move, so nothing moves"];
 
+  const out = { source: from, sink: refuge, holder, minMove };
+  const back = { ...out, source: refuge, sink: from };
   const [toReturn] = await read([tokenVaultAbi.at(refuge).convertToAssets(state.outstanding)]);
-  const mustReturn = toReturn === null || toReturn >= minMove;
+  const ofOut = await findVaultLimit(out, read);
+  const ofBack = (toReturn ?? 0n) >= minMove ? await findVaultLimit(back, read) : undefined;
 
-  return (
-    (await findMissingApproval(from, holder, address, read)) ??
-    (await findMissingApproval(refuge, holder, address, read)) ??
-    (await findVaultLimit({ source: from, sink: refuge, holder, minMove }, read)) ??
-    (mustReturn ? await findVaultLimit({ source: refuge, sink: from, holder, minMove }, read) : undefined)
-  );
+  return trueOf([
+    ofOut !== undefined && `no funds can move to the refuge, because ${ofOut}`,
+    ofBack !== undefined && `no funds can return from the refuge, because ${ofBack}`,
+    !(await isApproved(out, address, read)) &&
+      "the treasury has not approved all of its shares of the normal vault",
+    !(await isApproved(back, address, read)) &&
+      "the treasury has not approved all of its shares of the refuge",
+  ]);
 }

@@ -128,7 +128,9 @@ async function listBlockages(
 
     return blockage === undefined
       ? []
-      : [`${key}.edges.${place}: ${blockage}. Name another vault if that lasts`];
+      : [
+          `${key}.edges.${place} can move nothing to its refuge, because ${blockage}. Name another vault if that lasts`,
+        ];
   });
 
   return (await Promise.all(found)).flat();

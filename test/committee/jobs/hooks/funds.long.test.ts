@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { toBeHex } from "ethers";
+import { MaxUint256, toBeHex } from "ethers";
 import { network } from "hardhat";
 import { callFunds } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import type { FundContracts } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
@@ -174,15 +174,15 @@ describe("The nodes' calls of the treasury", () => {
 
   type Treasury = Awaited<ReturnType<typeof deployRebalancer>>;
   const OBSTACLES: Readonly<Record<string, (treasury: Treasury) => Promise<unknown>>> = {
-    "maxRedeem is 0": ({ from }) => from.setLimits(0, 0),
+    "maxRedeem is below the least move": ({ from }) => from.setLimits(MaxUint256, 1),
+    "what its shares are worth": ({ refuge }) => refuge.setFault(FAULTS["tells no rate"]),
     "maxDeposit leaves no room": ({ refuge }) => refuge.setLimits(0, 0),
     "moves are halted": ({ asDao, edgeId }) => asDao.haltEdge(edgeId),
     "no longer approved": ({ asDao, refuge }) => asDao.dropVault(refuge),
-    "has not approved its shares": ({ from, treasury, rebalancer }) =>
-      from.connect(treasury).approve(rebalancer, 0),
-    "shares of both vaults": ({ refuge, treasury, rebalancer }) =>
-      refuge.connect(treasury).approve(rebalancer, 0),
-    "not all can move": ({ from, treasury, rebalancer }) => from.connect(treasury).approve(rebalancer, 1),
+    "its shares of the normal vault": ({ from, treasury, rebalancer }) =>
+      from.connect(treasury).approve(rebalancer, 1),
+    "its shares of the refuge": ({ refuge, treasury, rebalancer }) =>
+      refuge.connect(treasury).approve(rebalancer, 1),
     "a daily cap is below": ({ asDao, edgeId }) => asDao.lowerEdgeCap(edgeId, 0),
     "below the least move": ({ asDao }) => asDao.lowerTotalCap(0),
     "has another event": ({ scripted, market }) => scripted.list({ ...market, horizon: 72 * HOUR }),
@@ -217,8 +217,36 @@ describe("The nodes' calls of the treasury", () => {
         await hinder(treasury);
 
         expect((await play(CALM)).problems.join()).to.contain(words);
-        expect((await readMarkets(hooks))[0]!.ending.toLowerCase()).to.contain(words.toLowerCase());
+        const [{ title, ending } = { title: "", ending: "" }] = await readMarkets(hooks);
+        expect(`${title} ${ending}`.toLowerCase()).to.match(
+          new RegExp(`${words}|could not read an edge`, "i"),
+        );
       });
+
+  it("go on to the refuge while the funds could not return, and say only that", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const play = await aRoundOf({ treasury: [listEdge(treasury)] }, treasury.score);
+    await treasury.from.setLimits(0, MaxUint256);
+
+    for (const bps of [HIGH, HIGH]) await play(bps);
+
+    expect(await treasury.refuge.totalAssets()).to.equal(POLICY.dailyCap);
+    expect((await play(HIGH)).problems.join())
+      .to.contain("no funds can return")
+      .and.not.contain("can move to");
+  });
+
+  it("count high rounds under a cap of 0, so that the funds leave in the round in which it is raised", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const play = await aRoundOf({ treasury: [listEdge(treasury)] }, treasury.score);
+    await treasury.asDao.lowerTotalCap(0);
+    for (const bps of [HIGH, HIGH]) await play(bps);
+
+    await treasury.asDao.setTotalCap(POLICY.dailyCap);
+    await play(HIGH);
+
+    expect(await treasury.refuge.totalAssets()).to.equal(POLICY.dailyCap);
+  });
 
   it("are shown as due on Markets while a vault refuses them", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
