@@ -102,7 +102,7 @@ function Membership({ dao: { name, token, decimals }, chainId, proposals }: Memb
           <Delegation
             token={token}
             chainId={chainId}
-            note="It counts for votes that open later."
+            note="A change counts for votes that open later."
             onDone={read}
           />
         </>
