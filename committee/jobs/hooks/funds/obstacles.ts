@@ -27,7 +27,10 @@ const STANDSTILLS: ReadonlyMap<bigint, string> = new Map([
 ]);
 
 /** Null for a view that is not answered. */
-type Read = <Views extends readonly View[] | []>(views: Views) => Promise<Answers<Views>>;
+export type Read = <Views extends readonly View[] | []>(views: Views) => Promise<Answers<Views>>;
+
+/** A million whole shares of a vault with 18 decimals. */
+const QUOTED_SHARES = 10n ** 24n;
 
 interface Move {
   readonly source: string;
@@ -42,23 +45,17 @@ export async function findVaultLimit(
   read: Read,
 ): Promise<string | undefined> {
   const [paying, receiving] = [tokenVaultAbi.at(source), tokenVaultAbi.at(sink)];
-  const [room, shares, redeemable, least, sinkRate] = await read([
+  const [room, shares, redeemable, least, ...rates] = await read([
     receiving.maxDeposit(holder),
     paying.balanceOf(holder),
     paying.maxRedeem(holder),
     paying.convertToShares(minMove),
-    receiving.convertToAssets(1n),
+    paying.convertToAssets(QUOTED_SHARES),
+    receiving.convertToAssets(QUOTED_SHARES),
   ]);
-  const [worth] = await read([paying.convertToAssets(shares ?? 0n)]);
 
-  if (
-    room === null ||
-    shares === null ||
-    redeemable === null ||
-    least === null ||
-    sinkRate === null ||
-    worth === null
-  )
+  // The rebalancer takes a rate of 0 for none.
+  if (room === null || shares === null || redeemable === null || least === null || !rates.every(Boolean))
     return "a vault does not tell its limits, or what its shares are worth";
   if (room < minMove) return "the receiving vault's maxDeposit leaves no room";
 
@@ -67,8 +64,12 @@ export async function findVaultLimit(
     : undefined;
 }
 
-/** The approval must cover the present shares, and those that the other vault's funds would buy. */
-async function isApproved({ source, sink, holder }: Move, spender: string, read: Read): Promise<boolean> {
+/** Which shares of the source the holder's approval leaves out: present ones, or those that the sink's funds would buy. */
+export async function findUnapproved(
+  { source, sink, holder }: Omit<Move, "minMove">,
+  spender: string,
+  read: Read,
+): Promise<"present" | "later" | undefined> {
   const [allowance, shares, others] = await read([
     tokenAbi.at(source).allowance(holder, spender),
     tokenAbi.at(source).balanceOf(holder),
@@ -77,7 +78,21 @@ async function isApproved({ source, sink, holder }: Move, spender: string, read:
   const [coming] = await read([tokenVaultAbi.at(sink).convertToAssets(others ?? 0n)]);
   const [more] = await read([tokenVaultAbi.at(source).convertToShares(coming ?? 0n)]);
 
-  return allowance !== null && allowance > 0n && allowance >= (shares ?? 0n) + (more ?? 0n);
+  if (!allowance || shares === null || allowance < shares) return "present";
+  return allowance < shares + (more ?? 0n) ? "later" : undefined;
+}
+
+async function describeApproval(
+  move: Move,
+  vault: string,
+  spender: string,
+  read: Read,
+): Promise<string | false> {
+  const unapproved = await findUnapproved(move, spender, read);
+  if (unapproved === "later")
+    return `the approval of the treasury's shares of ${vault} will not last for a later move`;
+
+  return unapproved === "present" && `the treasury has not approved its shares of ${vault}`;
 }
 
 /** Each names the direction that it concerns, because funds may well move in the other. */
@@ -108,9 +123,7 @@ export async function listObstacles(address: string, edgeId: string, read: Read)
   return trueOf([
     ofOut !== undefined && `no funds can move to the refuge, because ${ofOut}`,
     ofBack !== undefined && `no funds can return from the refuge, because ${ofBack}`,
-    !(await isApproved(out, address, read)) &&
-      "the treasury has not approved all of its shares of the normal vault",
-    !(await isApproved(back, address, read)) &&
-      "the treasury has not approved all of its shares of the refuge",
+    await describeApproval(out, "the normal vault", address, read),
+    await describeApproval(back, "the refuge", address, read),
   ]);
 }

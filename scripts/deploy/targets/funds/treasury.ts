@@ -2,7 +2,8 @@
 import { AbiCoder, MaxUint256, dataSlice, getAddress, keccak256 } from "ethers";
 import type { BaseContract } from "ethers";
 import type { Answers } from "../../../../committee/chain/views.ts";
-import { REASON, findVaultLimit } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
+import { REASON, findUnapproved, findVaultLimit } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
+import type { Read } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
 import { rebalancerAbi } from "../../../../committee/lib/abi.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../../committee/lib/token.ts";
 import type { TreasuryRebalancer } from "../../../../types/ethers-contracts/index.ts";
@@ -98,14 +99,28 @@ async function requireVaultOf(plan: Plan, vault: string, symbol: string, token: 
     );
 }
 
-/** A holder may approve less than all there is, so the approval stands as long as it covers the present shares. */
-function planApproval(plan: Plan, vault: string, holder: string, spender: string, id: string): Step {
-  const shares = tokenAbi.at(vault);
-  const isApproved = async (): Promise<boolean> => {
-    const allowance = (await answerOf(plan, shares.allowance(holder, spender))) ?? 0n;
-    const balance = await answerOf(plan, shares.balanceOf(holder));
+const readWith =
+  (plan: Plan): Read =>
+  async (views) =>
+    (await Promise.all(views.map((view) => answerOf(plan, view)))) as Answers<typeof views>;
 
-    return allowance > 0n && balance !== null && allowance >= balance;
+/** A holder may approve less than all there is, so the approval stands as long as the nodes find it enough. */
+function planApproval(
+  plan: Plan,
+  vault: string,
+  edges: readonly Edge[],
+  holder: string,
+  spender: string,
+  id: string,
+): Step {
+  const shares = tokenAbi.at(vault);
+  const sinks = edges.flatMap(({ from, refuge }) => (from === vault ? refuge : refuge === vault ? from : []));
+  const isApproved = async (): Promise<boolean> => {
+    const gaps = sinks.map((sink) =>
+      findUnapproved({ source: vault, sink, holder }, spender, readWith(plan)),
+    );
+
+    return (await Promise.all(gaps)).every((gap) => gap === undefined);
   };
 
   const reason = "it moves them between the approved vaults, and can give them to nobody else";
@@ -120,11 +135,7 @@ async function listBlockages(
   holder: string,
 ): Promise<string[]> {
   const found = edges.map(async ({ from, refuge, minMove }, place) => {
-    const blockage = await findVaultLimit(
-      { source: from, sink: refuge, holder, minMove },
-      async (views) =>
-        (await Promise.all(views.map((view) => answerOf(plan, view)))) as Answers<typeof views>,
-    );
+    const blockage = await findVaultLimit({ source: from, sink: refuge, holder, minMove }, readWith(plan));
 
     return blockage === undefined
       ? []
@@ -181,7 +192,7 @@ export async function planRebalancer(
     isOfOtherHolder: liveHolder !== null && liveHolder !== holder.toLowerCase(),
     blockages,
     advice: [...blockages.map((one) => `${one}.`), ...(await warnOfEmptyHolder(plan, key, vaults, holder))],
-    grants: vaults.map((vault) => planApproval(plan, vault, holder, address, id)),
+    grants: vaults.map((vault) => planApproval(plan, vault, edges, holder, address, id)),
     setup: [
       ...vaults.map((vault) => callOf(contract, "approveVault", [vault])),
       ...edges.map((edge) => callOf(contract, "setEdge", [edge])),

@@ -29,6 +29,7 @@ const FAULTS = {
   "tells no rate": 3,
   "burns all gas for a rate": 4,
 };
+const SAYS_NO_WORTH = 10;
 
 type Score = (bps: number, status?: number) => Promise<number>;
 type Addressed = { readonly target: unknown };
@@ -176,12 +177,13 @@ describe("The nodes' calls of the treasury", () => {
   const OBSTACLES: Readonly<Record<string, (treasury: Treasury) => Promise<unknown>>> = {
     "maxRedeem is below the least move": ({ from }) => from.setLimits(MaxUint256, 1),
     "what its shares are worth": ({ refuge }) => refuge.setFault(FAULTS["tells no rate"]),
+    "does not tell its limits, or": ({ from }) => from.setFault(SAYS_NO_WORTH),
     "maxDeposit leaves no room": ({ refuge }) => refuge.setLimits(0, 0),
     "moves are halted": ({ asDao, edgeId }) => asDao.haltEdge(edgeId),
     "no longer approved": ({ asDao, refuge }) => asDao.dropVault(refuge),
     "its shares of the normal vault": ({ from, treasury, rebalancer }) =>
       from.connect(treasury).approve(rebalancer, 1),
-    "its shares of the refuge": ({ refuge, treasury, rebalancer }) =>
+    "shares of the refuge": ({ refuge, treasury, rebalancer }) =>
       refuge.connect(treasury).approve(rebalancer, 1),
     "a daily cap is below": ({ asDao, edgeId }) => asDao.lowerEdgeCap(edgeId, 0),
     "below the least move": ({ asDao }) => asDao.lowerTotalCap(0),
