@@ -1,7 +1,7 @@
 // The lines of a proposal's text, as the web app and a node write them. wishes.ts reads them. The browser loads this file.
 import type { Restriction, SuggestedProposal } from "../page/timeline/types.ts";
-import type { Scope, Term } from "../pool/changes.ts";
-import type { Switch } from "../pool/controls.ts";
+import type { Term } from "../pool/changes.ts";
+import type { Scope, Switch } from "../pool/controls.ts";
 
 /** Stands for a value that the proposer has yet to fill in. */
 export const BLANK = "…";

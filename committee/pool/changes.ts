@@ -4,19 +4,11 @@ import { mapView } from "../lib/calls.ts";
 import type { Call, View } from "../lib/calls.ts";
 import { ReviewError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Switch } from "./controls.ts";
+import type { Scope, Switch } from "./controls.ts";
 import type { Question } from "./probes.ts";
 
 /** Shares count in bps, and caps in whole tokens, with 0 for no limit. */
 export type Term = "ltv" | "threshold" | "bonus" | "reserveFactor" | "supplyCap" | "borrowCap";
-
-/** Where a term applies, if not to the asset as a whole. */
-export interface Scope {
-  /** Of an LTV. */
-  readonly eMode?: number;
-  /** Of a vault's cap: the id of one market of Morpho Blue. */
-  readonly market?: Hex;
-}
 
 /** One line of a proposal's text that changes the pool. */
 export interface Wish extends Scope {

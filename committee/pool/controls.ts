@@ -2,7 +2,6 @@
 import type { PinnedReader } from "../chain/chain-reader.ts";
 import type { Call } from "../lib/calls.ts";
 import type { Hex } from "../lib/hex.ts";
-import type { Scope } from "./changes.ts";
 
 /** The gravest first. */
 export const SWITCHES = [
@@ -55,6 +54,14 @@ export type ReadChanges = (
   pool: Hex,
   at: PinnedReader,
 ) => readonly PoolChange[] | Promise<readonly PoolChange[]>;
+
+/** Where a term applies, if not to the asset as a whole. */
+export interface Scope {
+  /** Of an LTV. */
+  readonly eMode?: number;
+  /** Of a vault's cap: the id of one market of Morpho Blue. */
+  readonly market?: Hex;
+}
 
 export interface SetSwitch {
   readonly asset: Hex;

@@ -3,7 +3,6 @@ import { MaxUint256, parseEther, parseUnits } from "ethers";
 import { addressOf } from "../deploy/engine/plan.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
 import { FOUNDER } from "./accounts.ts";
-import type { TestMarket } from "./deployment.ts";
 
 const HOUR_S = 3_600;
 const DAY_S = 86_400;
@@ -12,6 +11,13 @@ const TREASURY_USDC = 500_000;
 
 /** Both follow ether's score, and return after two calm hours, which the panel's "Skip a day" brings about. */
 const LEVELS = { market: "WETH", enterBps: 18_00, exitBps: 13_00, dwell: 2, maxScoreAge: 2 * HOUR_S };
+
+/** `tokens` and `feeds` are by symbol. */
+interface TestMarket extends Readonly<
+  Record<"tokens" | "feeds", Readonly<Record<string, string | undefined>>>
+> {
+  readonly addressesProvider?: string | undefined;
+}
 
 async function createRewards(chain: LocalChain, market: TestMarket) {
   const { ethers } = chain.connection;

@@ -1,7 +1,7 @@
 // What the routes for proposing answer. Times are unix seconds, and amounts of votes are in the token's smallest unit.
 import type { Hex } from "../../lib/hex.ts";
 import type { Term } from "../../pool/changes.ts";
-import type { Stage } from "../../proposals/chain/marks.ts";
+import type { Stage } from "../../proposals/chain/governors/events.ts";
 import type { RiskClass, VoteState, VoterState } from "../types.ts";
 
 /** GET /api/daos */

@@ -8,7 +8,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import { readEvent } from "../../proposals/chain/governor-events.ts";
 import { SIDES } from "../../proposals/chain/governors/governor.ts";
-import type { Mark } from "../../proposals/chain/marks.ts";
+import type { Mark } from "../../proposals/chain/governors/events.ts";
 import { readStates, STATE } from "../../proposals/chain/under-way.ts";
 import { QueryError } from "../replies.ts";
 import type { VisitedDaos } from "./daos.ts";

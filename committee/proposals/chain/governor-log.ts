@@ -8,7 +8,7 @@ import type { Block } from "../../chain/chain-reader.ts";
 import { assertCanonical, pastBlock } from "../../chain/rounds.ts";
 import { readEvent } from "./governor-events.ts";
 import type { CastVote, CreatedProposal, GovernorEvent, Position } from "./governor-events.ts";
-import type { Mark } from "./marks.ts";
+import type { Mark } from "./governors/events.ts";
 
 export type { CreatedProposal } from "./governor-events.ts";
 

@@ -3,15 +3,7 @@ import { id } from "ethers";
 import type { RawLog } from "../../chain/logs.ts";
 import { fromHex, lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { CastVote, Fields, GovernorEvent } from "./governors/events.ts";
-
-export type Stage = "proposed" | "queued" | "executed" | "canceled";
-
-export type Mark = {
-  readonly proposalId: bigint;
-  readonly blockNumber: bigint;
-  readonly txHash: Hex;
-} & ({ readonly stage: Stage } | { readonly vote: CastVote; readonly reason: string });
+import type { Fields, GovernorEvent, Mark, Stage } from "./governors/events.ts";
 
 /** A node keeps every reason of a governor in memory. */
 const MOST_REASON_BYTES = 2_000;

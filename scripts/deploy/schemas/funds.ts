@@ -2,7 +2,6 @@
 import { getAddress } from "ethers";
 import { z } from "zod";
 import { address as anyAddress } from "../../../committee/lib/schema.ts";
-import type { MarketParameters } from "../parameters.ts";
 import { bps, whole } from "./policies.ts";
 
 const DAY_S = 86_400;
@@ -53,6 +52,15 @@ export const treasurySchema = z.record(
 export type GateParameters = z.infer<typeof gateSchema>;
 export type EdgeParameters = z.infer<typeof edgeSchema>;
 
+/** What these sections are checked against. */
+interface FundParameters {
+  readonly incentives?: z.infer<typeof incentivesSchema> | undefined;
+  readonly treasury?: z.infer<typeof treasurySchema> | undefined;
+  readonly reserves: Readonly<Record<string, unknown>>;
+  readonly oracle: { readonly roundLength: number };
+  readonly committee: { readonly faults: number };
+}
+
 type Problems = Generator<string>;
 
 function* listLevelProblems(
@@ -67,7 +75,7 @@ function* listLevelProblems(
 }
 
 function* listGateProblems(
-  { incentives = {}, oracle }: MarketParameters,
+  { incentives = {}, oracle }: FundParameters,
   scoreNames: readonly string[],
 ): Problems {
   const namesByRight = new Map<string, string>();
@@ -94,7 +102,7 @@ function* listGateProblems(
 function* listEdgeProblems(
   key: string,
   edge: EdgeParameters,
-  { oracle, committee }: MarketParameters,
+  { oracle, committee }: FundParameters,
 ): Problems {
   const quorum = 2 * committee.faults + 1;
 
@@ -113,7 +121,7 @@ function* listEdgeProblems(
     yield `${key}.referenceAge (${edge.referenceAge}) is above half a round (${oracle.roundLength / 2}), so funds might never move: lower it.`;
 }
 
-export function* listFundProblems(parameters: MarketParameters, scoreNames: readonly string[]): Problems {
+export function* listFundProblems(parameters: FundParameters, scoreNames: readonly string[]): Problems {
   yield* listGateProblems(parameters, scoreNames);
 
   for (const [symbol, { dailyCapTokens, edges }] of Object.entries(parameters.treasury ?? {})) {

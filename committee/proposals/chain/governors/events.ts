@@ -2,7 +2,6 @@
 import { keccak256 } from "ethers";
 import { fromHex, lowerHex } from "../../../lib/hex.ts";
 import type { Hex } from "../../../lib/hex.ts";
-import type { Mark } from "../marks.ts";
 
 /** Where an event stands: later ones compare greater. */
 export interface Position {
@@ -40,6 +39,15 @@ export interface CastVote {
   readonly fractions?: readonly bigint[];
   readonly at: Position;
 }
+
+export type Stage = "proposed" | "queued" | "executed" | "canceled";
+
+/** A stage of a proposal, or a voter's reason. */
+export type Mark = {
+  readonly proposalId: bigint;
+  readonly blockNumber: bigint;
+  readonly txHash: Hex;
+} & ({ readonly stage: Stage } | { readonly vote: CastVote; readonly reason: string });
 
 /** One event of a governor. */
 export interface GovernorEvent {
