@@ -177,7 +177,7 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
         decimals: 8,
         usd: 0,
         factor: 0.3,
-        token: wbtc.token,
+        token: wbtc.token!,
         feed: wbtc.feed,
       });
       await guarded.order(RUNG.freeze);

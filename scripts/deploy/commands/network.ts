@@ -20,8 +20,8 @@ async function readVariable(what: string, read: () => Promise<string>): Promise<
   try {
     return await read();
   } catch (error) {
-    // Only that message is known to hold no part of the value.
-    const variable = /Variable "(\w+)" not found/.exec(messageOf(error))?.[1];
+    // Only these messages are known to hold no part of the value.
+    const variable = /(?:Variable|Key) "(\w+)" not found/.exec(messageOf(error))?.[1];
 
     throw new DeployError(
       variable === undefined

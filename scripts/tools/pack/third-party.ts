@@ -39,7 +39,7 @@ builds, and contain further libraries, which their makers list.`;
 /** The texts of a package's licences, by their files' names. Throws if it has none, since the code could not be passed on. */
 export function readLicences(name: string): ReadonlyMap<string, string> {
   const folder = `node_modules/${name}`;
-  const files = globSync("{LICENSE,LICENSE.*,licenses/*}", { cwd: join(ROOT, folder) }).sort();
+  const files = globSync("{LICENSE,LICENSE.*,LICENSE-*,licenses/*}", { cwd: join(ROOT, folder) }).sort();
   if (files.length > 0) return new Map(files.map((file) => [basename(file), read(`${folder}/${file}`)]));
 
   const copyright = COPYRIGHTS[name];

@@ -47,13 +47,16 @@ describe("The timeline's sources", function () {
     });
 
   // The double emits no events about caps.
-  it("finds a freeze of a Vault V2 without any event", async () => {
+  it("finds a freeze of a Vault V2, with the transaction that set its cap to 0", async () => {
     const connection = await network.create();
     const { target, asset, adapter } = await vaultV2PauseWorld(connection);
-    await adapter.raise(target, asset, RUNG.freeze);
+    const { hash } = await adapter.raise(target, asset, RUNG.freeze);
 
     const { read } = await aTimelineReader(connection, { pools: aPoolConfig(target, "morpho") });
-    expect((await read()).restrictions![0]).to.include({ title: "wstETH is frozen", cause: null });
+    expect((await read()).restrictions![0]).to.nested.include({
+      title: "wstETH is frozen",
+      "cause.txHash": hash,
+    });
   });
 
   it("finds a rung on a target of no known protocol, and what a replaced guardian did", async () => {

@@ -40,6 +40,7 @@ describe("npx breakwater deploy and check with --network", function () {
   });
 
   it("take the endpoint and the deployer from Hardhat's variables", async () => {
+    process.env["SEPOLIA_RPC_URL"] = `http://127.0.0.1:${server.port}`;
     process.env["SEPOLIA_PRIVATE_KEY"] = KEYS.deployer;
 
     expect(await run("deploy", "--network", "sepolia", "--send")).to.contain("proposal");
