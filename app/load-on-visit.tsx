@@ -1,14 +1,13 @@
 import type { FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { Shown } from "./feeds.ts";
-
-type Tab = FunctionComponent<Shown & { readonly id: string }>;
 
 /** A tab, or a part of one, whose code is loaded on the first visit, so that a voter on a slow phone does not wait for it. */
 export const loadOnVisit =
-  (load: () => Promise<Tab>): Tab =>
+  <Props extends object>(load: () => Promise<FunctionComponent<Props>>): FunctionComponent<Props> =>
   (props) => {
-    const [loaded, setLoaded] = useState<{ readonly Screen: Tab } | "failed" | null>(null);
+    const [loaded, setLoaded] = useState<{ readonly Screen: FunctionComponent<Props> } | "failed" | null>(
+      null,
+    );
 
     useEffect(() => {
       load()

@@ -7,7 +7,6 @@ import type { Feed } from "./feeds.ts";
 import { span, utc } from "./format.ts";
 import { loadOnVisit } from "./load-on-visit.tsx";
 import { InterruptedPayment } from "./open-payments.tsx";
-import { PlayerBar, Story } from "./replay.tsx";
 import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
 import { Votes } from "./votes.tsx";
@@ -184,6 +183,8 @@ const Markets = loadOnVisit(async () => (await import("./markets/screen.tsx")).M
 const MyLoan = loadOnVisit(async () => (await import("./loan/screen.tsx")).LoanScreen);
 const Propose = loadOnVisit(async () => (await import("./propose/screen.tsx")).ProposeScreen);
 const MyVotes = loadOnVisit(async () => (await import("./account-page.tsx")).AccountPage);
+const PlayerBar = loadOnVisit(async () => (await import("./replay.tsx")).PlayerBar);
+const Story = loadOnVisit(async () => (await import("./replay.tsx")).Story);
 const TrackRecord = loadOnVisit(async () => (await import("./record.tsx")).TrackRecord);
 
 function Waiting({ trouble, player }: Pick<Feed, "trouble" | "player">) {

@@ -40,6 +40,8 @@ const policy = (scripts: string): string =>
   `default-src 'none'; script-src ${scripts}; style-src 'self'; img-src 'self'; connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`;
 /** A worker has the policy of its own file: this one runs models. */
 const RUNS_MODELS = "/checker.js";
+/** A browser ignores the policy of an imported script, and the first view has many small ones. */
+const IMPORTED = "/chunk-";
 
 const JSON_TYPE = "application/json";
 const TYPES: Readonly<Record<string, string>> = {
@@ -185,7 +187,9 @@ function send(
     "cache-control": "no-cache",
     "x-content-type-options": "nosniff",
     "referrer-policy": "no-referrer",
-    "content-security-policy": policy(url === RUNS_MODELS ? "'self' 'wasm-unsafe-eval'" : "'self'"),
+    ...((code !== 200 || url?.startsWith(IMPORTED) !== true) && {
+      "content-security-policy": policy(url === RUNS_MODELS ? "'self' 'wasm-unsafe-eval'" : "'self'"),
+    }),
     ...(code === 413 ? { connection: "close" } : {}),
     ...(code === 405 ? { allow: "GET, HEAD" } : {}),
     ...(type === JSON_TYPE ? { "access-control-allow-origin": "*" } : {}),

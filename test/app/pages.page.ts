@@ -203,10 +203,12 @@ describe("The pages", () => {
       async (page) => {
         await says(page, "The whole text");
         await page.getByText("The whole text").click();
-        expect(await textOf(page))
-          .to.include("[free money](https://example.org)")
-          .and.include("<b>Vote for this</b>");
-        expect(await page.locator("main img, main a[href^=http]").count()).to.equal(0);
+        await says(page, "free money (example.org)");
+        expect(await textOf(page)).to.include("<b>Vote for this</b>");
+        expect(await page.locator("main img, .their-words b").count()).to.equal(0);
+        expect(await page.locator("main a[href^=http]").allInnerTexts()).to.deep.equal([
+          "free money (example.org)",
+        ]);
       },
     );
   });

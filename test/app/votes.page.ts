@@ -144,18 +144,22 @@ describe("The first screen of a phone", () => {
 
   for (const [what, [vote, effect, need]] of Object.entries(cases)) {
     it(`shows what the calls do and the votes needed, on the card and on the page: ${what}`, () =>
-      visit({ routes: routesOf(vote) }, async (page) => {
-        const expectInSight = async (within: string, bottom: number): Promise<void> => {
-          for (const [part, hasText] of Object.entries({ does: effect, need })) {
-            const element = page.locator(`${within} .${part}`, { hasText });
-            expect(await measureBottom(page, element), `${within} ${part}`).to.be.at.most(bottom);
-          }
-        };
+      // A pool of unknown risk would stand above an ended vote.
+      visit(
+        { routes: stateOf(aState({ votes: [vote], ...(vote.state === "defeated" && { markets: [] }) })) },
+        async (page) => {
+          const expectInSight = async (within: string, bottom: number): Promise<void> => {
+            for (const [part, hasText] of Object.entries({ does: effect, need })) {
+              const element = page.locator(`${within} .${part}`, { hasText });
+              expect(await measureBottom(page, element), `${within} ${part}`).to.be.at.most(bottom);
+            }
+          };
 
-        await expectInSight("a.card", 640);
-        await page.locator("a.card").click();
-        await expectInSight(".verdict", vote.state === "active" ? 640 - BALLOT_PX : 640);
-      }));
+          await expectInSight("a.card", 640);
+          await page.locator("a.card").click();
+          await expectInSight(".verdict", vote.state === "active" ? 640 - BALLOT_PX : 640);
+        },
+      ));
   }
 });
 
