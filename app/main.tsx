@@ -164,7 +164,7 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "propose":
       return <Propose {...shown} id={id} />;
     case "account":
-      return <MyVotes {...shown} id={id} />;
+      return <MyVotes {...shown} />;
     case "markets":
       return <Markets {...shown} id={id} />;
     case "loan":
@@ -172,7 +172,7 @@ function Content({ page, id, isCrisis, state, ...feed }: ContentProps) {
     case "alerts":
       return <AlertsPage tripwires={state.tripwires} />;
     case "record":
-      return <TrackRecord {...shown} id={id} />;
+      return <TrackRecord {...shown} />;
     default:
       if (feed.player?.run.hours[0]?.incident !== undefined) return <Incident {...feed.player} />;
       return isCrisis ? <Story {...shown} /> : <Votes {...shown} />;

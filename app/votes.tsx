@@ -61,7 +61,7 @@ export function Votes(shown: Shown) {
           {drawCards(passed)}
         </section>
       )}
-      {(state.markets.length > 0 || state.seatless?.hasPools === true) && <Verdicts {...shown} id="" />}
+      {(state.markets.length > 0 || state.seatless?.hasPools === true) && <Verdicts {...shown} />}
       {over.length > 0 && (
         <details open={open.length === 0}>
           <summary>
