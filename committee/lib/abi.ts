@@ -1,4 +1,4 @@
-// Generated from the compiled contracts: run npm run generate after they change.
+// Generated whenever a changed contract is compiled: do not edit it.
 import { Abi } from "./calls.ts";
 
 export const oracleAbi = new Abi([

@@ -1,4 +1,4 @@
-// Generated from the compiled contracts: run npm run generate after they change.
+// Generated whenever a changed contract is compiled: do not edit it.
 
 /** Put over a timelock's address for one call; never deployed. */
 export const PAYLOAD_SIMULATOR_CODE =

@@ -11,6 +11,7 @@ import { incentivesSchema, listFundProblems, treasurySchema } from "./schemas/fu
 import { ledgerSchema, listLedgerProblems } from "./schemas/ledger.ts";
 import {
   bps,
+  deleveragerSchema,
   guardianSchema,
   reserveGuardianSchema,
   seconds,
@@ -81,8 +82,8 @@ export const parametersSchema = z.strictObject({
   caps: z.record(z.string(), capsSchema).optional(),
   /** Of Aave: the reserves whose borrowing the guardian's two lower rungs stop, whichever market's score raises them. */
   lent: z.array(z.string()).min(1).optional(),
-  /** Deploys the deleverager. By scored reserve, the scores between which the trigger for taking it rises. */
-  deleverager: z.record(z.string(), z.strictObject({ calmBps: bps, alarmBps: bps })).optional(),
+  /** Deploys the deleverager, with a policy for each of these scored reserves. */
+  deleverager: z.record(z.string(), deleveragerSchema).optional(),
   /** Gates that suspend rewards while a score is high. */
   incentives: incentivesSchema.optional(),
   /** By reserve: the vaults between which a score moves the treasury's funds. */

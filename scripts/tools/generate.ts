@@ -1,29 +1,30 @@
 import { writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
+import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { runCommand } from "../command-line/run.ts";
+import { recordDerived } from "./setup/derived.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
 
 const command = defineCommand({
   call: "npm run generate --",
   about: `Writes what follows from the contracts: the node's ABIs, the code that it carries, TypeChain's types, and the released
-code that has changed since. committee/README.md lists the steps after a change of a contract.`,
+code that has changed since. Compiling a changed contract does this too, so you need it only after you change a generator.`,
   options: {},
   example: "",
   read: () => null,
 });
 
-async function main(): Promise<void> {
+async function writeAll(): Promise<void> {
   const { buildFor } = await import("./hardhat/build.ts");
   const { listDeployableSources } = await import("./releases/contracts.ts");
 
-  if (!(await buildFor(["scripts/tools/generate.ts", ...listDeployableSources()].join(delimiter)))) {
-    process.stderr.write(
-      "The contracts do not compile, so nothing was written: the compiler's words are above.\n",
+  if (!(await buildFor(["scripts/tools/generate.ts", ...listDeployableSources()].join(delimiter))))
+    throw new BreakwaterError(
+      "GENERATE_REFUSED",
+      "The contracts do not compile, so nothing was written: the compiler's words are above.",
     );
-    process.exit(1);
-  }
 
   const { writeDerivedFiles } = await import("./releases/derive.ts");
   writeDerivedFiles();
@@ -36,6 +37,9 @@ async function main(): Promise<void> {
   process.stdout.write(
     `Wrote ${Object.keys(files).join(", ")}, types/ethers-contracts/ and what follows from deployments/releases/.\n`,
   );
+
+  const { requirePolicyFields } = await import("./generate/policy-fields.ts");
+  requirePolicyFields();
 }
 
-await runCommand(command, () => ({ main }));
+await runCommand(command, () => ({ main: () => recordDerived(writeAll) }));

@@ -31,8 +31,8 @@ const PARTS = [
   "weights",
 ] as const;
 
-/** Release 0.6.0. */
-const USUAL_COMMIT = "e8393b6d";
+/** Release 0.8.0. */
+const USUAL_COMMIT = "cb282d68";
 
 function findCommit(name: string): string {
   const args = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${name}^{commit}`];
@@ -69,7 +69,7 @@ only what that part costs: ${PARTS.join(", ")}.`,
     },
     pairs: {
       value: whole(1, 99),
-      about: "with the part speed: how many pairs are timed, about 20 minutes each; 3 if left away",
+      about: "with the part speed: how many pairs are timed, about 40 minutes each; 3 if left away",
     },
   },
   words: "[PART]",

@@ -18,18 +18,20 @@ const OWN_PATH = (process.env["PATH"] ?? "").split(delimiter).filter((folder) =>
 type Side = "against" | "head";
 type Seconds = Readonly<Record<string, number>>;
 
+/** A clone must run as it would for a stranger. */
+function listVariables(): NodeJS.ProcessEnv {
+  const kept = Object.entries(process.env).filter(([name]) => !ADDED.test(name));
+
+  return { ...Object.fromEntries(kept), PATH: OWN_PATH.join(delimiter), HARDHAT_DISABLE_TELEMETRY: "true" };
+}
+
 /** Runs a command line in a clone. Resolves with the seconds until its end, and until the first line that matches each mark. */
 async function time<Mark extends string>(
   command: string,
   marks: Readonly<Record<Mark, RegExp>>,
   cwd: string,
 ): Promise<Record<Mark | "end", number>> {
-  const kept = Object.entries(process.env).filter(([name]) => !ADDED.test(name));
-  const env = {
-    ...Object.fromEntries(kept),
-    PATH: OWN_PATH.join(delimiter),
-    HARDHAT_DISABLE_TELEMETRY: "true",
-  };
+  const env = listVariables();
   const begun = performance.now();
   const child = spawn(`(${command}) 2>&1`, { cwd, env, shell: true, stdio: ["ignore", "pipe", "inherit"] });
 
@@ -54,6 +56,35 @@ async function time<Mark extends string>(
   };
 }
 
+/** The seconds until the web app of a shipped recording answers. */
+async function timeRecording(cwd: string): Promise<number> {
+  const begun = performance.now();
+  const child = spawn("npm start -- --recording docs/recordings/black-thursday.jsonl.gz --port 0", {
+    cwd,
+    env: listVariables(),
+    shell: true,
+    detached: true,
+    stdio: ["ignore", "pipe", "ignore"],
+  });
+
+  for await (const line of createInterface({ input: child.stdout })) {
+    const url = /^The run stays at (\S+)/.exec(line)?.[1];
+    if (url === undefined) continue;
+
+    const { ok } = await fetch(url).finally(() => process.kill(-child.pid!));
+    if (ok) return (performance.now() - begun) / 1_000;
+  }
+
+  throw new Error(`The recording did not open in ${cwd}.`);
+}
+
+/** What a visitor can see first. The other side has no excerpt, so its whole `npm start` stands beside both. */
+async function measureFirstResults(commit: string, folder: string): Promise<Seconds> {
+  const quick = await time("npm start -- --quick", { summary: /fees and penalties/ }, clone(commit, folder));
+
+  return { quickStartSeconds: quick.summary, recordingSeconds: await timeRecording(clone(commit, folder)) };
+}
+
 function clone(commit: string, folder: string): string {
   rmSync(folder, { recursive: true, force: true });
   execFileSync("git", ["clone", "--quiet", "--no-checkout", ROOT, folder]);
@@ -62,13 +93,19 @@ function clone(commit: string, folder: string): string {
 }
 
 /** Each command starts on the machine's own Node, and fetches another if that is too old. */
-async function measureCommit(commit: string, folder: string): Promise<Seconds> {
+async function measureCommit(side: Side, commit: string, folder: string): Promise<Seconds> {
   const demo = await time(
     "npm start",
     { firstScore: /^The first report is accepted/, summary: /fees and penalties/ },
     clone(commit, folder),
   );
-  const ofDemo = { startToSummarySeconds: demo.summary, startToFirstScoreSeconds: demo.firstScore };
+  const ofDemo = {
+    startToSummarySeconds: demo.summary,
+    startToFirstScoreSeconds: demo.firstScore,
+    ...(side === "head"
+      ? await measureFirstResults(commit, folder)
+      : { quickStartSeconds: demo.summary, recordingSeconds: demo.summary }),
+  };
   printSeconds(ofDemo);
 
   // Without scopes, an auditor of the core has to wait for all tests.
@@ -90,7 +127,7 @@ async function measureCommit(commit: string, folder: string): Promise<Seconds> {
   return { ...ofDemo, ...ofTests };
 }
 
-/** Three pairs take most of an hour, so each figure is printed as soon as it is known. */
+/** Three pairs take two hours, so each figure is printed as soon as it is known. */
 function printSeconds(seconds: Seconds): void {
   for (const [name, value] of Object.entries(seconds))
     process.stderr.write(`  ${name}: ${Math.round(value)}\n`);
@@ -123,7 +160,7 @@ export async function measureSpeed(against: string, pairCount = 3): Promise<obje
         process.stderr.write(
           `Pair ${pair} of ${pairCount}: timing fresh clones of ${commits[side].slice(0, 8)}.\n`,
         );
-        seconds[side] = await measureCommit(commits[side], join(parent, side));
+        seconds[side] = await measureCommit(side, commits[side], join(parent, side));
       }
       pairs.push(seconds);
     }

@@ -6,5 +6,13 @@ export function percentile(values: readonly number[], p: number): number {
   return value;
 }
 
-/** The middle value, the lower of two. */
-export const median = (values: readonly number[]): number => percentile(values, 0.5);
+/** The middle value, or the mean of the two middle ones. */
+export function median(values: readonly number[]): number {
+  const lower = percentile(values, 0.5);
+  const upper = -percentile(
+    values.map((value) => -value),
+    0.5,
+  );
+
+  return (lower + upper) / 2;
+}

@@ -1,13 +1,14 @@
 import { expect } from "chai";
-import { MaxUint256, ZeroHash, dataSlice, id } from "ethers";
+import { MaxUint256, dataSlice, id } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import { anEstimatingChain } from "../fixtures/anEstimatingChain.ts";
 import { REASON, USDC, WETH, deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { BLANK } from "../fixtures/blankPolicies.ts";
 
 const { ethers, networkHelpers } = await anEstimatingChain();
 
 const LINK = 10n ** 18n;
-const NO_SCORE = { marketId: ZeroHash, calm: 0, alarm: 0 };
+const NO_SCORE = BLANK.deleverager;
 const IMPLEMENTATION_SLOT = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc";
 
 /** The loan owes 10,000 USDC at a health of 1.079, so a hundred dollars are dust: 25 LINK. */

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { ZeroHash } from "ethers";
 import { network } from "hardhat";
 import { STATUS } from "../fixtures/aScore.ts";
 import { LOOP_MODE, REASON, USDC, WETH, deployDeleverager } from "../fixtures/deployDeleverager.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
+import { BLANK } from "../fixtures/blankPolicies.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -223,7 +223,7 @@ describe("Deleverager.triggerOf", () => {
     const { deleverager, tokens, setScore, quote } = await setUp();
     await setScore(100_00);
     expect(await deleverager.triggerOf(tokens.LINK, 115_00, 130_00)).to.equal(115_00);
-    await deleverager.setPolicy(tokens.WETH, { marketId: ZeroHash, calm: 0, alarm: 0 });
+    await deleverager.setPolicy(tokens.WETH, BLANK.deleverager);
     expect((await quote()).trigger).to.equal(115_00);
   });
 

@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import { BrowserProvider, MaxUint256, ZeroHash, id as hashOfText } from "ethers";
+import { BrowserProvider, MaxUint256, id as hashOfText } from "ethers";
 import { network } from "hardhat";
 import { Plan } from "../../scripts/deploy/engine/plan.ts";
 import { checkPriceRecords } from "../../scripts/deploy/targets/deleverager/price-records.ts";
 import released from "../../scripts/deploy/released.json" with { type: "json" };
 import { deployDeleverager } from "../fixtures/deployDeleverager.ts";
+import { BLANK } from "../fixtures/blankPolicies.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -114,7 +115,7 @@ describe("SuccessorDeleverager", () => {
           if (step === "create") next = await createSuccessor(world);
           if (step === "takeOver") await next!.takeOver();
           if (step === "break") await world.setPrice("LINK", 0.0001);
-          if (step === "policy") await live.setPolicy(tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+          if (step === "policy") await live.setPolicy(tokens.LINK, BLANK.deleverager);
           if (step === "disable") await live.connect(world.brake).disable(tokens.LINK);
         }
 
@@ -149,7 +150,7 @@ describe("SuccessorDeleverager", () => {
       const world = await aLoanUnder("0.6.0");
       const { LINK } = world.tokens;
       await world.setPrice("LINK", 0.0001);
-      await world.deleverager.setPolicy(LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+      await world.deleverager.setPolicy(LINK, BLANK.deleverager);
       await (stop === "frozen"
         ? world.aave.configurator.setReserveFreeze(LINK, true)
         : world.deleverager.disable(LINK));
@@ -171,7 +172,7 @@ describe("SuccessorDeleverager", () => {
     await next.takeOver();
     expect(await checkPriceRecords(plan, next, true)).to.deep.equal([]);
 
-    await next.setPolicy(world.tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+    await next.setPolicy(world.tokens.LINK, BLANK.deleverager);
     expect((await checkPriceRecords(plan, next, true)).join()).to.contain("is missing");
   });
 
@@ -188,7 +189,7 @@ describe("SuccessorDeleverager", () => {
     next: Awaited<ReturnType<typeof createSuccessor>>,
     { tokens, keeper, brake, terms }: World,
   ): Promise<void> {
-    await next.setPolicy(tokens.LINK, { marketId: ZeroHash, calm: 0, alarm: 0 });
+    await next.setPolicy(tokens.LINK, BLANK.deleverager);
     await next.connect(keeper).protect({ ...terms, collaterals: [tokens.LINK] }, []);
     await next.connect(brake).disable(tokens.LINK);
   }

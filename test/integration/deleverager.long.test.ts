@@ -6,6 +6,7 @@ import { parseParameters } from "../../scripts/deploy/parameters.ts";
 import { callOf } from "../../scripts/deploy/engine/plan.ts";
 import { aDeployment } from "../fixtures/aDeployment.ts";
 import { testParameters } from "../fixtures/testParameters.ts";
+import { BLANK } from "../fixtures/blankPolicies.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -42,8 +43,8 @@ describe("The deleverager in a deployment", () => {
     const { WETH = "", DAI = "", USDC = "" } = aave.tokens;
     const { marketId, calm, alarm } = await contract.policyOf(WETH);
     await decide(
-      callOf(contract, "setPolicy", [WETH, { marketId, calm: 1, alarm }]),
-      callOf(contract, "setPolicy", [DAI, { marketId, calm: 0, alarm: 1 }]),
+      callOf(contract, "setPolicy", [WETH, { ...BLANK.deleverager, marketId, calm: 1, alarm }]),
+      callOf(contract, "setPolicy", [DAI, { ...BLANK.deleverager, marketId, calm: 0, alarm: 1 }]),
       callOf(contract, "disable", [USDC]),
     );
     expect(Object.values(await differences()).flat()).to.deep.equal([

@@ -8,6 +8,7 @@ import type { Mined } from "./chain.ts";
 import { AT, CHAIN_ID, DEPLOYER, EMERGENCY_SECONDS, GENESIS, MARKETS, MAX_AGE_SECONDS } from "./state.ts";
 import { MIN_MODELS, modelHashOf, MODELS, ROUND_SECONDS, seatsOf, WATCHED } from "./state.ts";
 import type { State } from "./state.ts";
+import { BLANK } from "../fixtures/blankPolicies.ts";
 
 async function deploy({ ethers, networkHelpers }: NetworkConnection) {
   const admin = await ethers.getImpersonatedSigner(DEPLOYER);
@@ -39,6 +40,7 @@ async function bringTo({ setup, ladder }: State, { committee, oracle, guardian, 
   }
   const unused = { enter: 0, exit: 0, dwell: 0, minContributors: 0 };
   await guardian.setPolicy(WATCHED, {
+    ...BLANK.guardian,
     adapter,
     target: AT.pool,
     asset: AT.asset,

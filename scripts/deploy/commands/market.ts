@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Wallet, getAddress, parseUnits } from "ethers";
+import type { SigningKey } from "ethers";
+import { UsageError } from "../../../committee/lib/command-line/command.ts";
 import { modelNames } from "../../../committee/scoring/inference/manifest.ts";
 import { readMember } from "../../../committee/commands/keys.ts";
 import { claimFile } from "../../command-line/claim.ts";
@@ -10,6 +12,7 @@ import { handOverSteps } from "../../protocols/aave/roles.ts";
 import { fitToCommittee } from "../bounds.ts";
 import { DeployError, createSender, openChain, readKey } from "../engine/chain.ts";
 import { isLocal } from "../engine/finality.ts";
+import { readNetworkKey, readNetworkUrl } from "./network.ts";
 import type { InputOf, marketCommand } from "./options.ts";
 import { ensureCreate2Factory } from "../engine/create2-factory.ts";
 import { planDemoAssets } from "../demo-assets.ts";
@@ -20,15 +23,26 @@ import { Plan, callOf, carryOut, openSteps, stepOf } from "../engine/plan.ts";
 import { explainWith } from "../engine/record.ts";
 import { planPrices } from "../test-chain/prices.ts";
 
-export async function main(args: InputOf<typeof marketCommand>): Promise<void> {
+const SEPOLIA = 11_155_111;
+
+type Options = Omit<InputOf<typeof marketCommand>, "network"> & { readonly network?: string | undefined };
+
+async function readPayer({ key, network, ...args }: Options): Promise<SigningKey> {
+  if (key !== undefined) return readKey(key, args["password-file"]);
+
+  const found = network === undefined ? undefined : await readNetworkKey(network);
+  if (found === undefined)
+    throw new UsageError("--key is missing: name who pays, or a --network with an account.");
+
+  return found;
+}
+
+export async function main(args: Options): Promise<void> {
   process.stdout.write(await createTestMarket(args, await readParameters("localhost")));
 }
 
 /** Puts the market there, and writes the parameters of a Breakwater for it. Resolves with what to tell the user. */
-export async function createTestMarket(
-  args: InputOf<typeof marketCommand>,
-  parameters: DeploymentParameters,
-): Promise<string> {
+export async function createTestMarket(args: Options, parameters: DeploymentParameters): Promise<string> {
   const nodes = args.memberFiles.map(readMember);
   const signers = [...(args.signers ?? []), ...nodes.map(({ signer }) => signer)];
   const members = signers.map((signer) => getAddress(signer.toLowerCase()));
@@ -39,16 +53,17 @@ export async function createTestMarket(
   const copy = join(".breakwater", "markets", `${args.name}.json`);
   const isOurs = (text: string): boolean => existsSync(copy) && readFileSync(copy, "latin1") === text;
   claimFile(file, isOurs, "delete it, or give another --name");
-  const key = await readKey(args.key, args["password-file"]);
-  const chain = await openChain(args.rpc);
-  if (!(await isLocal(chain))) {
+  const key = await readPayer(args);
+  const chain = await openChain(args.network === undefined ? args.rpc : await readNetworkUrl(args.network));
+  const canFund = await isLocal(chain);
+  if (!canFund && chain.chainId !== SEPOLIA) {
     throw new DeployError(
-      `Chain ${chain.chainId} is no local chain: its tokens and feeds would be worth nothing.`,
+      `Chain ${chain.chainId} is no local chain, and not Sepolia: its tokens and feeds would be worth nothing.`,
     );
   }
   const { provider } = chain;
   const wallet = new Wallet(key, provider);
-  await fund(provider, wallet.address);
+  if (canFund) await fund(provider, wallet.address);
   await ensureCreate2Factory(wallet);
   const plan = new Plan(provider, args.name);
   const sender = createSender(key, chain, explainWith(plan));
@@ -63,7 +78,7 @@ export async function createTestMarket(
   if ((await openSteps(handOver.slice(-1))).length > 0) await carryOut([...plan.steps, ...handOver], sender);
   const owner = await market.provider.getACLAdmin();
   await carryOut(await provideMulticall(provider), sender);
-  for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);
+  if (canFund) for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);
   const text = fileFor(parameters, market, { chainId: chain.chainId, owner, members });
   for (const path of [file, copy]) {
     mkdirSync(dirname(path), { recursive: true });

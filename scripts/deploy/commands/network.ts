@@ -2,7 +2,7 @@
 import { SigningKey } from "ethers";
 import type { HttpNetworkConfig } from "hardhat/types/config";
 import { messageOf } from "../../../committee/lib/errors.ts";
-import { DeployError } from "../engine/chain.ts";
+import { DeployError, openChain } from "../engine/chain.ts";
 
 async function findNetwork(name: string): Promise<HttpNetworkConfig> {
   const { config } = await import("hardhat");
@@ -31,10 +31,17 @@ async function readVariable(what: string, read: () => Promise<string>): Promise<
   }
 }
 
+/** Refuses an endpoint of another chain than the network's. */
 export async function readNetworkUrl(name: string): Promise<string> {
-  const { url } = await findNetwork(name);
+  const { url, chainId } = await findNetwork(name);
+  const what = `The endpoint of the network ${name}`;
+  const rpc = await readVariable(what, () => url.getUrl());
 
-  return readVariable(`The endpoint of the network ${name}`, () => url.getUrl());
+  const served = (await openChain(rpc)).chainId;
+  if (chainId !== undefined && served !== chainId)
+    throw new DeployError(`${what} serves chain ${served}: set one of chain ${chainId}.`);
+
+  return rpc;
 }
 
 /** Undefined for a network that lists no private key. */

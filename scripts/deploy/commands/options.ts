@@ -107,12 +107,16 @@ and policies, a line each. Ends with exit code 1 where anything differs, or is n
 
 export const marketCommand = defineCommand({
   call: "npx breakwater market",
-  about: `Puts an Aave v3.6 market with test tokens and price feeds on a local chain and gives it to its owner, as if a DAO had it.
-Each MEMBER is the member.json of a node, whose gas account gets money. Writes deployments/parameters/NAME.json, which
-npx breakwater deploy takes.`,
+  about: `Puts an Aave v3.6 market with test tokens and price feeds on a local chain or on Sepolia, and gives it to its owner, as
+if a DAO had it. Each MEMBER is the member.json of a node, whose gas account gets money on a local chain. Writes
+deployments/parameters/NAME.json, which npx breakwater deploy takes.`,
   options: {
     rpc,
-    key: { about: "who pays: keystore://FILE or file://FILE", value: KEY, required: true },
+    network,
+    key: {
+      about: "who pays: keystore://FILE or file://FILE (default: the first account of --network)",
+      value: KEY,
+    },
     "password-file": passwordFile,
     owner: { about: "whose the market is", value: ADDRESS, required: true },
     signers: { about: "report keys of members who run no node", value: ADDRESSES },
@@ -120,7 +124,7 @@ npx breakwater deploy takes.`,
   },
   words: "MEMBER...",
   example: "--key file://deployer.key --owner 0x7099… keys*/member.json",
-  read: (values, memberFiles) => ({ ...values, memberFiles }),
+  read: (values, memberFiles) => ({ ...refuseTwoEndpoints(values), memberFiles }),
 });
 
 /** SYMBOL=PERCENT. */

@@ -4,6 +4,7 @@ import { ZeroHash, id as hashOfText } from "ethers";
 import { readAllLogs } from "../../../committee/chain/logs.ts";
 import type { RawLog } from "../../../committee/chain/logs.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
+import { deleveragerPolicyAbi } from "../../../committee/lib/abi.ts";
 import { EventArchive } from "../../events/archive.ts";
 import { SearchBudget } from "../../events/budget.ts";
 import { DeployError } from "./chain.ts";
@@ -29,8 +30,7 @@ const TOPICS = [
   "ExemptTargetSet(address,bool)",
   "Bound(bytes32,string,address,bytes32)",
   "Unbound(bytes32)",
-  "PolicySet(address,(bytes32,uint16,uint16))",
-  "AssetDisabled(address)",
+  ...deleveragerPolicyAbi.fragments.map((event) => event.format()),
   "Submit(bytes4,bytes,uint256)",
 ].map(hashOfText);
 

@@ -72,7 +72,7 @@ export function* capsProblems(
 
 /** @param scoreId the id of the market that `score.market` names */
 export const capsPolicy = (
-  where: Pick<CapsPolicy, "adapter" | "target" | "asset">,
+  { adapter, target, asset }: Pick<CapsPolicy, "adapter" | "target" | "asset">,
   decimals: number,
   { supply, borrow, score }: CapsParameters,
   scoreId: string = ZeroHash,
@@ -86,7 +86,9 @@ export const capsPolicy = (
     refillPeriod: rule?.refillPeriod ?? 0,
   });
   return {
-    ...where,
+    adapter,
+    target,
+    asset,
     supply: ruleOf(supply),
     borrow: ruleOf(borrow),
     score: {

@@ -52,6 +52,39 @@ export const treasurySchema = z.record(
 export type GateParameters = z.infer<typeof gateSchema>;
 export type EdgeParameters = z.infer<typeof edgeSchema>;
 
+/** IScoreGatedVault.Policy. */
+export const toGatePolicy = (terms: GateParameters) => ({
+  enter: terms.enterBps,
+  exit: terms.exitBps,
+  maxScoreAge: terms.maxScoreAge,
+});
+
+export const toUnits = (tokens: number, decimals: number): bigint => BigInt(tokens) * 10n ** BigInt(decimals);
+
+/** ITreasuryRebalancer.Edge. */
+export function toEdge(
+  terms: EdgeParameters,
+  { decimals, scoreIds }: { readonly decimals: number; readonly scoreIds: ReadonlyMap<string, string> },
+) {
+  const { from, refuge, dwell, calmDwell, minContributors, maxScoreAge, referenceAge } = terms;
+
+  return {
+    from,
+    refuge,
+    marketId: scoreIds.get(terms.market) ?? "",
+    enter: terms.enterBps,
+    exit: terms.exitBps,
+    dwell,
+    calmDwell,
+    minContributors,
+    maxLoss: terms.maxLossBps,
+    maxScoreAge,
+    referenceAge,
+    dailyCap: toUnits(terms.dailyCapTokens, decimals),
+    minMove: toUnits(terms.minMoveTokens, decimals),
+  };
+}
+
 /** What these sections are checked against. */
 interface FundParameters {
   readonly incentives?: z.infer<typeof incentivesSchema> | undefined;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { CollateralSteward, PauseGuardian } from "../../../types/ethers-contracts/index.ts";
+import type { CollateralSteward, Deleverager, PauseGuardian } from "../../../types/ethers-contracts/index.ts";
 import type { ArgumentsOf } from "../engine/plan.ts";
 
 export const whole = (least: number, most = Number.MAX_SAFE_INTEGER) => z.number().int().min(least).max(most);
@@ -119,6 +119,9 @@ export const guardianSchema = z.strictObject({
 export const reserveGuardianSchema = guardianSchema.extend({
   market: z.enum(["pegs", "liquidity"]).optional(),
 });
+
+/** The scores between which the trigger for taking a reserve rises. */
+export const deleveragerSchema = z.strictObject({ calmBps: bps, alarmBps: bps });
 
 export type RuleParameters = Readonly<z.infer<typeof ruleSchema>>;
 export type StewardParameters = Readonly<z.infer<typeof stewardSchema>>;
@@ -243,3 +246,8 @@ export const guardianPolicy = (
   },
   rungs: [rung(rungs.borrowOff), rung(rungs.ltvZero), rung(rungs.freeze), rung(rungs.pause)],
 });
+
+export const deleveragerPolicy = (
+  marketId: string,
+  policy: z.infer<typeof deleveragerSchema>,
+): ArgumentsOf<Deleverager["setPolicy"]>[1] => ({ marketId, calm: policy.calmBps, alarm: policy.alarmBps });

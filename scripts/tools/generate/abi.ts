@@ -181,5 +181,5 @@ export function generateAbi(): string {
   parts.push(
     `/** What calls of the node may end in. */\n${textOf("revertsAbi", [...new Set(errors)].sort())}`,
   );
-  return `// Generated from the compiled contracts: run npm run generate after they change.\nimport { Abi } from "./calls.ts";\n\n${parts.join("\n")}${RELEASED_NAMES}`;
+  return `// Generated whenever a changed contract is compiled: do not edit it.\nimport { Abi } from "./calls.ts";\n\n${parts.join("\n")}${RELEASED_NAMES}`;
 }

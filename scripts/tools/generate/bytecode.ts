@@ -10,7 +10,7 @@ export const clearSourceHash = (code: string): string =>
  * must be the same for all members, whichever comments their sources have.
  */
 export const generateBytecode =
-  (): string => `// Generated from the compiled contracts: run npm run generate after they change.
+  (): string => `// Generated whenever a changed contract is compiled: do not edit it.
 
 /** Put over a timelock's address for one call; never deployed. */
 export const PAYLOAD_SIMULATOR_CODE =

@@ -1,6 +1,18 @@
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
+import { messageOf } from "../../../committee/lib/errors.ts";
 import { compileFor } from "../../command-line/compile-for.ts";
+import { refreshDerived } from "../setup/derived.mjs";
 import { isCoverage } from "./coverage.ts";
+
+/** Ends the process if that fails, because Hardhat would show the sentence as a bug of its own. */
+function refreshOrExit(): void {
+  try {
+    refreshDerived(process.execPath);
+  } catch (error) {
+    process.stderr.write(`${messageOf(error)}\n`);
+    process.exit(1);
+  }
+}
 
 /** After Hardhat has built everything, the npm scripts and the commands that tests start need not look for changes. */
 const buildTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
@@ -8,6 +20,8 @@ const buildTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
   if (isCoverage) compileFor("all");
 
   const result: unknown = await runSuper(given);
+  refreshOrExit();
+
   const { files, noTests, noContracts } = given as {
     files: readonly string[];
     noTests: boolean;

@@ -41,7 +41,9 @@ async function runOnEveryCore(
     ...(wantsSummary && { reporter: createReporter(files) }),
     bail,
     jobs: availableParallelism(),
-    require: [join(import.meta.dirname, "mocha-hooks.ts")],
+    require: ["mocha-hooks.ts", ...(wantsSummary ? ["quiet-hooks.ts"] : [])].map((file) =>
+      join(import.meta.dirname, file),
+    ),
   }).parallelMode();
   for (const file of files) mocha.addFile(file);
   process.stdout.write("Running Mocha tests\n");

@@ -1,34 +1,23 @@
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { inRoot, ROOT, say, SetupError } from "./common.mjs";
+import { hashFiles, listFilesBelow } from "./files.mjs";
 
 /** What was compiled, by purpose: the fingerprint of the sources at the time. */
 const MARKER = inRoot("artifacts", ".breakwater-build");
 const FILES = ["hardhat.config.ts", "package-lock.json"];
 
-/** Files below the folder by their paths in the repository, so that a copied or renamed checkout is compiled already. */
-function filesBelow(folder, ending) {
-  return readdirSync(inRoot(folder), { withFileTypes: true }).flatMap((entry) => {
-    const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return entry.name === ".venv" ? [] : filesBelow(path, ending);
-    return entry.name.endsWith(ending) ? [path] : [];
-  });
-}
-
 function fingerprint(purpose) {
   const files = [
     ...FILES,
-    ...["contracts", "test", "docs/example/contracts"].flatMap((folder) => filesBelow(folder, ".sol")),
+    ...["contracts", "test", "docs/example/contracts"].flatMap((folder) => listFilesBelow(folder, ".sol")),
     // Which contracts a program or a test deploys is read from its sources.
     ...(purpose === "all" ? ["scripts/tools/hardhat"] : ["scripts", "research", "test"]).flatMap((folder) =>
-      filesBelow(folder, ".ts"),
+      listFilesBelow(folder, ".ts"),
     ),
   ];
-  const hash = createHash("sha256");
-  for (const file of files.sort()) hash.update(`${file}\0`).update(readFileSync(inRoot(file)));
-  return hash.digest("hex");
+  return hashFiles(files);
 }
 
 function readMarker() {

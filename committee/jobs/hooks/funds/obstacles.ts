@@ -1,5 +1,5 @@
-// What keeps an edge of the treasury from moving funds. It does not depend on the score, so it is known before a crash.
-// The health check and Markets both ask here.
+// What keeps an edge of the treasury from moving funds. It does not depend on how high the score is, so it is known before
+// a crash. The health check and Markets both ask here.
 import type { Answers } from "../../../chain/views.ts";
 import { rebalancerAbi } from "../../../lib/abi.ts";
 import type { View } from "../../../lib/calls.ts";
@@ -121,6 +121,8 @@ export async function listObstacles(address: string, edgeId: string, read: Read)
   const ofBack = (toReturn ?? 0n) >= minMove ? await findVaultLimit(back, read) : undefined;
 
   return trueOf([
+    // The oracle forgets the score of a market that is removed or changed, and the rebalancer then gives no other reason.
+    preview.reason === REASON.noScore && "its market has no score, so nothing moves",
     ofOut !== undefined && `no funds can move to the refuge, because ${ofOut}`,
     ofBack !== undefined && `no funds can return from the refuge, because ${ofBack}`,
     await describeApproval(out, "the normal vault", address, read),

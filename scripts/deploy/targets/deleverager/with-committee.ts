@@ -1,4 +1,6 @@
 import { ZeroAddress, ZeroHash, dataSlice, getAddress } from "ethers";
+import { deleveragerPolicyAbi } from "../../../../committee/lib/abi.ts";
+import { deleveragerPolicy } from "../../schemas/policies.ts";
 import type { CoreContracts, MarketInput } from "../pool/core.ts";
 import { differencesOf } from "../../checks/differences.ts";
 import { ParametersError } from "../../parameters.ts";
@@ -12,9 +14,9 @@ type Input = Pick<MarketInput, "market" | "parameters" | "brake"> & {
   readonly scoreIds: ReadonlyMap<string, string>;
 };
 
-const NO_POLICY = { marketId: ZeroHash, calm: 0, alarm: 0 };
+const NO_POLICY = deleveragerPolicy(ZeroHash, { calmBps: 0, alarmBps: 0 });
 const POLICY_GAS = 90_000;
-const EVENTS = ["PolicySet(address,(bytes32,uint16,uint16))", "AssetDisabled(address)"];
+const EVENTS = deleveragerPolicyAbi.fragments.map((event) => event.format());
 
 /**
  * Plans the `Deleverager`, with a policy for each reserve in `parameters.deleverager`; null without that section.
@@ -30,13 +32,13 @@ export const planDeleverager = (
     throw new ParametersError('The parameters have "deleverager", which works on Aave v3 only: remove it.');
   const contract = plan.create("Deleverager", [market.addressesProvider, oracle, timelock, brake]);
   const policies = new Map(
-    Object.entries(parameters.deleverager).map(([symbol, { calmBps: calm, alarmBps: alarm }]) => {
+    Object.entries(parameters.deleverager).map(([symbol, policy]) => {
       const [asset, marketId] = [market.tokens[symbol], scoreIds.get(symbol)];
       if (asset === undefined || marketId === undefined)
         throw new ParametersError(
           `deleverager.${symbol} has no token or no score: add it or remove the policy.`,
         );
-      return [getAddress(asset), { marketId, calm, alarm }] as const;
+      return [getAddress(asset), deleveragerPolicy(marketId, policy)] as const;
     }),
   );
   const batchesFor = (assets: readonly string[]): readonly Batch[] => {

@@ -7,6 +7,7 @@ import { answerOf, grantOf, named } from "../../checks/listings.ts";
 import { addressOf } from "../../engine/plan.ts";
 import type { Plan, Step } from "../../engine/plan.ts";
 import { ParametersError } from "../../parameters.ts";
+import { toGatePolicy } from "../../schemas/funds.ts";
 import type { GateParameters } from "../../schemas/funds.ts";
 
 /** Of Aave's EmissionManager and RewardsController, and of Synthetix's StakingRewards. */
@@ -105,8 +106,7 @@ export async function planGate(
     ? openAaveKind(plan, key, terms)
     : openStakingKind(plan, key, terms.distributor));
 
-  const policy = { enter: terms.enterBps, exit: terms.exitBps, maxScoreAge: terms.maxScoreAge };
-  const lastArguments = [terms.dao ?? dao, oracle, marketId, policy, terms.dwell];
+  const lastArguments = [terms.dao ?? dao, oracle, marketId, toGatePolicy(terms), terms.dwell];
   const address = addressOf(plan.create(kind.contract, [...kind.firstArguments, ...lastArguments], id));
 
   const grant = grantOf(

@@ -14,7 +14,7 @@ import { addressOf, callOf } from "../../engine/plan.ts";
 import type { Call, Plan, Step } from "../../engine/plan.ts";
 import { ParametersError } from "../../parameters.ts";
 import type { MarketParameters } from "../../parameters.ts";
-import type { EdgeParameters } from "../../schemas/funds.ts";
+import { toEdge, toUnits } from "../../schemas/funds.ts";
 
 export interface PlannedRebalancer {
   /** Its name in the record. */
@@ -55,30 +55,7 @@ export interface TreasuryContext extends Readonly<Record<"oracle" | "timelock", 
 type Terms = NonNullable<MarketParameters["treasury"]>[string];
 type Edge = ReturnType<typeof toEdge>;
 
-const EDGE_SET =
-  "EdgeSet(bytes32,(address,address,bytes32,uint16,uint16,uint8,uint8,uint8,uint16,uint32,uint32,uint128,uint128))";
-
-const toUnits = (tokens: number, decimals: number): bigint => BigInt(tokens) * 10n ** BigInt(decimals);
-
-function toEdge(terms: EdgeParameters, { decimals, scoreIds }: TreasuryContext) {
-  const { from, refuge, dwell, calmDwell, minContributors, maxScoreAge, referenceAge } = terms;
-
-  return {
-    from,
-    refuge,
-    marketId: scoreIds.get(terms.market) ?? "",
-    enter: terms.enterBps,
-    exit: terms.exitBps,
-    dwell,
-    calmDwell,
-    minContributors,
-    maxLoss: terms.maxLossBps,
-    maxScoreAge,
-    referenceAge,
-    dailyCap: toUnits(terms.dailyCapTokens, decimals),
-    minMove: toUnits(terms.minMoveTokens, decimals),
-  };
-}
+const EDGE_SET = rebalancerAbi.getEvent("EdgeSet")?.format() ?? "";
 
 const identifyEdge = ({ from, refuge, marketId }: Edge): string =>
   keccak256(AbiCoder.defaultAbiCoder().encode(["address", "address", "bytes32"], [from, refuge, marketId]));

@@ -81,7 +81,7 @@ export function renderRoutes(): string {
   );
 
   return renderPage("HTTP routes", "scripts/tools/docs/reference/monitoring.ts", [
-    "A node runs up to two HTTP servers. They answer `GET` and `HEAD` requests, and one `POST` that changes nothing. Later releases may add fields to an answer, but never remove a field or change its meaning.",
+    "A node runs up to two HTTP servers. They answer `GET` and `HEAD` requests. Only the preview of a proposal takes a `POST`, and no request changes the node or the chain. Later releases may add fields to an answer, but never remove a field or change its meaning.",
     "## Status routes",
     "These routes are served on the address in `http.listen`. Keep that address private, because `/status` shows the node's configuration.",
     renderRouteTable(STATUS_ROUTES, "committee/lib/http-server.ts"),

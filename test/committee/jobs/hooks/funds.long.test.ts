@@ -225,6 +225,17 @@ describe("The nodes' calls of the treasury", () => {
         );
       });
 
+  it("are missed by the health check and on Markets while the oracle has no score for their market", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const hooks = { treasury: [listEdge(treasury)] };
+    const play = await aRoundOf(hooks, treasury.score);
+
+    expect((await play(CALM, STATUS.unknown)).problems.join()).to.contain("its market has no score");
+    expect((await readMarkets(hooks))[0]!.ending).to.contain("Its market has no score");
+
+    expect((await play(CALM)).problems).to.deep.equal([]);
+  });
+
   it("go on to the refuge while the funds could not return, and say only that", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
     const play = await aRoundOf({ treasury: [listEdge(treasury)] }, treasury.score);

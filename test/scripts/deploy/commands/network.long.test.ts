@@ -5,6 +5,8 @@ import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
 import type { RpcServer } from "../../../../scripts/local-chain/rpc.ts";
 import { FILE, KEYS, aTrial } from "../../../fixtures/aTrial.ts";
 
+const SEPOLIA = 11_155_111;
+
 describe("npx breakwater deploy and check with --network", function () {
   this.timeout(600_000);
   let server: RpcServer;
@@ -14,7 +16,7 @@ describe("npx breakwater deploy and check with --network", function () {
     trial.command(command, "--parameters", FILE, ...words).catch(String);
 
   before(async () => {
-    server = await serveRpc((await network.create()).provider, 0);
+    server = await serveRpc((await network.create({ override: { chainId: SEPOLIA } })).provider, 0);
     trial = await aTrial(`http://127.0.0.1:${server.port}`);
   });
 
@@ -37,6 +39,15 @@ describe("npx breakwater deploy and check with --network", function () {
     expect(await run("deploy", "--network", "sepolia"))
       .to.contain("The key of the network sepolia")
       .and.not.contain(KEYS.deployer.slice(2, 20));
+  });
+
+  it("refuse an endpoint of another chain than the network's", async () => {
+    const other = await serveRpc((await network.create()).provider, 0);
+    process.env["SEPOLIA_RPC_URL"] = `http://127.0.0.1:${other.port}`;
+
+    const said = await run("deploy", "--network", "sepolia", "--send").finally(() => other.close());
+
+    expect(said).to.contain(`serves chain 31337: set one of chain ${SEPOLIA}`);
   });
 
   it("take the endpoint and the deployer from Hardhat's variables", async () => {
