@@ -23,6 +23,16 @@ const BUILD = `
   appendFileSync("built", process.argv[2] + "\\n");
   process.exit(readFileSync("contracts/A.sol", "utf8") === "broken" ? 1 : 0);`;
 
+/** Stands in for the generator: notes the source that it derives from, and fails where that is broken. */
+const GENERATE = `
+  import { appendFileSync, readFileSync } from "node:fs";
+  import { recordDerived } from "./setup/derived.mjs";
+  await recordDerived(() => {
+    const source = readFileSync("contracts/A.sol", "utf8");
+    if (source === "broken") process.exit(1);
+    appendFileSync("derived", source + "\\n");
+  });`;
+
 export interface NpmCall {
   readonly command: string;
   readonly args: readonly string[];
@@ -69,6 +79,13 @@ export class Repository {
     writeFileSync(this.path("hardhat.config.ts"), "");
     writeFileSync(this.path("scripts/tools/hardhat/build.ts"), BUILD);
     this.write("contracts/A.sol", "contract A {}");
+  }
+
+  /** Has the set-up derive files from the contracts, beginning with the next command. */
+  addGenerator(): void {
+    mkdirSync(this.path("scripts/tools/generate"));
+    this.write("scripts/tools/generate/sources.sha256", "of other sources");
+    this.write("scripts/tools/generate.ts", GENERATE);
   }
 
   write(name: string, text: string): void {

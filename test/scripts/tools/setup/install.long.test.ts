@@ -167,6 +167,23 @@ describe("The set-up before every command", () => {
       expect(built()).to.equal("all\nall\n");
     });
 
+    it("and derives the ABIs before any command, but only after a change, and until that succeeds", async () => {
+      const derived = () => readFileSync(repository.path("derived"), "utf8");
+      repository.addGenerator();
+      await repository.run(["--no-contracts"]);
+      await repository.run(["--no-contracts"]);
+      expect(derived()).to.equal("contract A {}\n");
+
+      repository.write("contracts/A.sol", "broken");
+      expect(await repository.run(["--no-contracts"])).to.include({ code: 1, stdout: "" });
+      expect(await repository.run(["--no-contracts"])).to.include({ code: 1, stdout: "" });
+      expect(await repository.run(["--no-contracts", "--as-is"])).to.include({ code: 0 });
+
+      repository.write("contracts/A.sol", "contract B {}");
+      expect(await repository.run(["--no-contracts"])).to.include({ code: 0 });
+      expect(derived()).to.equal("contract A {}\ncontract B {}\n");
+    });
+
     it("again after they did not compile, and runs no command until they do", async () => {
       repository.write("contracts/A.sol", "broken");
       for (const times of [1, 2]) {
