@@ -42,14 +42,29 @@ interface ICollateralAdapter {
         bool held;
     }
 
+    /// @notice The caller is not the steward that this adapter obeys.
+    /// @custom:advice Make the change through that steward. Another steward needs an adapter that was deployed for it.
     error OnlySteward(address caller, address steward);
-    /// @notice The guardian or the DAO holds the market.
+
+    /// @notice The guardian or the DAO has restricted the market, for example by a freeze, so the steward may not
+    /// change it.
+    /// @custom:advice Wait until the DAO has lifted the restriction in the protocol.
     error MarketHeld(address asset);
-    /// @notice This protocol, or the role that the adapter holds, does not let it write that parameter.
+
+    /// @notice The adapter cannot write this parameter, because the protocol does not allow it or the adapter lacks a
+    /// role.
+    /// @custom:advice Grant the adapter its role in the protocol, or leave the parameter out of the policy with an
+    /// `anchor` of 0. The adapter's `adjustable` shows what it can write.
     error NotAdjustable(address asset, Parameter parameter);
-    /// @notice Zero is not the steward's to write: LTV 0 is the guardian's rung, and a protocol may read cap 0 as none.
+
+    /// @notice The adapter was asked to write zero. An LTV of 0 is reserved for the guardian, and a protocol may read a
+    /// cap of 0 as unlimited.
+    /// @custom:advice Ask for a value above zero. To close a market, use the guardian or the protocol's own admin
+    /// functions.
     error ZeroRefused(address asset, Parameter parameter);
-    /// @notice The protocol cannot hold that value; `quantise` gives one that it can.
+
+    /// @notice The protocol cannot store this value exactly. For example, Aave counts caps in whole tokens.
+    /// @custom:advice Use `nearest` as the policy's anchor or target, or round the value with the adapter's `quantise`.
     error NotRepresentable(address asset, Parameter parameter, uint256 value, uint256 nearest);
 
     /// @notice What the protocol reports now.

@@ -199,19 +199,53 @@ interface ICollateralSteward {
         uint128 seen;
     }
 
+    /// @notice The constructor's `admin` is the zero address.
+    /// @custom:advice Pass the address of the DAO's timelock.
     error ZeroAdmin();
+
+    /// @notice Only the steward itself may call this function, which handles one market of a batch.
+    /// @custom:advice Call `tighten`, `lowerThreshold`, `queueLoosening` or `executeLoosening` instead.
     error OnlySelf(address caller);
+
+    /// @notice The call lists more than `max` markets.
+    /// @custom:advice Split the list over several calls.
     error BatchTooLong(uint256 length, uint256 max);
+
+    /// @notice The steward has no policy for this market.
+    /// @custom:advice Check the market's id. If it is right, the DAO must call `setPolicy` first.
     error MarketUnknown(MarketId marketId);
+
+    /// @notice The oracle lists this market under another kind than Collateral, and the steward follows only collateral
+    /// scores.
+    /// @custom:advice Set the policy for the id of the asset's Collateral market.
     error NotACollateralMarket(MarketId marketId, MarketKind kind);
-    /// @notice The policy names another pool or asset than the market whose score it would follow.
+
+    /// @notice The policy names another target or asset than the oracle's market with this id.
+    /// @custom:advice Correct the market's id, or set the policy's `target` to `marketTarget` and its `asset` to the
+    /// address in `marketSubject`.
     error PolicyOfAnotherMarket(address target, address asset, address marketTarget, bytes32 marketSubject);
+
+    /// @notice The market has no queued loosening to cancel.
+    /// @custom:advice Check the market's id. If a loosening was queued, the steward's events show whether it was
+    /// executed or dropped.
     error NothingQueued(MarketId marketId);
-    /// @notice The steward holds none of what was named tight.
+
+    /// @notice The steward has not left any of the named parameters below its calm value, and holds none of the named
+    /// eMode categories closed.
+    /// @custom:advice Name a parameter whose `seen` is below its `calm` in `baselinesOf`, or a category among the
+    /// `closedEModes` of `stateOf`.
     error NothingToAdopt(MarketId marketId);
-    /// @notice After the write the protocol reports something other than what was validated (H4).
+
+    /// @notice After a write, the protocol reported another value for `field` than the steward had validated, so the
+    /// market's change was undone (H4).
+    /// @custom:advice Check whether the adapter still fits the protocol, for example after an upgrade. If it does not,
+    /// the DAO must set a policy with a corrected adapter.
     error PostConditionViolated(bytes32 field, uint256 validated, uint256 reported);
-    /// @notice After the write other categories are closed than were to be.
+
+    /// @notice After the adapter closed or opened eMode categories, the protocol did not report all of them as changed,
+    /// so the market's change was undone (H4).
+    /// @custom:advice Check whether the adapter still fits the protocol, for example after an upgrade. If it does not,
+    /// the DAO must set a policy with a corrected adapter.
     error EModesViolated(uint256 validated, uint256 reported);
 
     /// @notice Emitted when a market's policy is set, replaced, or taken over from a predecessor. The policy is enabled

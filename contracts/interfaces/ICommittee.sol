@@ -17,31 +17,92 @@ interface ICommittee is IRoster {
         uint16 weightBps;
     }
 
+    /// @notice The constructor's model registry is the zero address.
+    /// @custom:advice Deploy the `ModelRegistry` first, and pass its address.
     error ZeroRegistry();
+
+    /// @notice The configuration has more than `maximum` members.
+    /// @custom:advice Remove members until at most `maximum` remain.
     error TooManyMembers(uint256 members, uint256 maximum);
-    /// @notice n >= 3f + 1 and f >= 1.
+
+    /// @notice The configuration has fewer than 3f + 1 members, where f is `faults`.
+    /// @custom:advice Add members, or lower `faults`. The smallest committee has four members and tolerates one fault.
     error TooFewMembers(uint256 members, uint256 faults);
+
+    /// @notice The configuration tolerates no faulty member.
+    /// @custom:advice Set `faults` to at least 1, which needs at least four members.
     error FaultsZero();
+
+    /// @notice The signer of the member at this index is the zero address.
+    /// @custom:advice Enter the address of that member's report key.
     error ZeroSigner(uint256 member);
+
+    /// @notice The member at this index has the same signer as an earlier member.
+    /// @custom:advice Give each member its own report key.
     error DuplicateSigner(uint256 member, address signer);
+
+    /// @notice The member at this index has more than a third of the total weight.
+    /// @custom:advice Lower its weight to at most `maximum`, and give the difference to other members.
     error WeightTooLarge(uint256 member, uint256 weightBps, uint256 maximum);
+
+    /// @notice The members' weights do not add up to 100_00 bps.
+    /// @custom:advice Adjust the weights so that their sum is exactly `expected`.
     error WeightsDoNotSum(uint256 sum, uint256 expected);
-    /// @notice The f heaviest members would not be outweighed by the f + 1 lightest.
+
+    /// @notice The f heaviest members weigh at least as much as the f + 1 lightest, so faulty members could decide the
+    /// median (R6).
+    /// @custom:advice Spread the weights more evenly, until `heaviest` is below `lightest`.
     error WeightsUnbalanced(uint256 heaviest, uint256 lightest);
+
+    /// @notice The configuration's `minModels` is zero, or exceeds the number of distinct models that its members run.
+    /// @custom:advice Choose a value from 1 to `distinctModels`, or add members with other models.
     error MinModelsOutOfRange(uint256 minModels, uint256 distinctModels);
+
+    /// @notice The configuration's `minOperators` is zero, or exceeds the number of distinct operators among its
+    /// members.
+    /// @custom:advice Choose a value from 1 to `distinctOperators`, or add members of other operators.
     error MinOperatorsOutOfRange(uint256 minOperators, uint256 distinctOperators);
+
+    /// @notice A member's model has not been activated in the registry, or has been retired.
+    /// @custom:advice Leave the members that run it out of a report or an emergency order. For `configure`, activate
+    /// the model first or choose another, because a retired model can never return.
     error ModelNotActive(bytes32 modelHash);
+
+    /// @notice The committee has no member at this index.
+    /// @custom:advice Use an index below `members`. `indexOf` returns a signer's present index.
     error UnknownMember(uint256 member, uint256 members);
+
+    /// @notice The member is already suspended.
+    /// @custom:advice Nothing more is needed, because the suspension lasts until the DAO calls `reinstate`.
     error MemberSuspendedAlready(uint8 member);
+
+    /// @notice This contract has not suspended the member, so it cannot reinstate it.
+    /// @custom:advice Check the member's index. A mirror cannot lift a suspension by the home committee: reinstate the
+    /// member on the home chain.
     error MemberNotSuspended(uint8 member);
-    /// @notice The bonds do not cover this signer: too little is staked for it, or it was slashed.
+
+    /// @notice The signer's stakes are below the minimum bond, or the signer was slashed. A stake whose exit was
+    /// requested does not count.
+    /// @custom:advice Call `deposit` or `cancelExit` in `MemberBonds` until `isBonded` is true. A slashed signer must
+    /// be replaced with a new key.
     error NotBonded(uint256 member, address signer);
-    /// @notice The bonds cover this signer, or the committee asks for none.
+
+    /// @notice The signer is bonded, or the committee requires no bonds, so `suspendUnbonded` does not apply.
+    /// @custom:advice To suspend the member for another reason, ask a holder of REVOKER_ROLE to call `suspend`.
     error MemberBonded(uint8 member, address signer);
+
+    /// @notice The number of new weights differs from the number of members.
+    /// @custom:advice Pass one weight for each member in the order of their indices, suspended members included.
     error WrongWeightCount(uint256 weights, uint256 members);
-    /// @notice No configuration, present or past, has this digest.
+
+    /// @notice The committee has never had this digest.
+    /// @custom:advice Pass what the committee's `digest` returned when the observations were signed. The oracle's
+    /// `configDigest` is a different value.
     error UnknownDigest(bytes32 digest);
-    /// @notice A report names suspended members: bit i of `suspendedNamed` is member i.
+
+    /// @notice The report or emergency order includes suspended members. Bit i of `suspendedNamed` stands for member i.
+    /// @custom:advice Leave those members out. A suspension in `Committee` also voids what the others signed before it,
+    /// so use only later signatures.
     error MembersSuspended(uint256 suspendedNamed);
 
     /// @notice The whole configuration. `version` counts every change alike.

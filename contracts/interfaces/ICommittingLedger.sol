@@ -7,13 +7,27 @@ import {IRiskOracle} from "./IRiskOracle.sol";
 /// @notice What a skill ledger adds that binds each member to one forecast a round (R14). Ledgers up to 0.8.0 lack it, and
 /// a member can choose there after the outcome which of several witnessed forecasts counts.
 interface ICommittingLedger is IForecastLog {
-    /// @notice Keepers search for forecasts from the round's block on, so an earlier one would be known only to its signer.
+    /// @notice The chain's time is still before the report's `observedAt`. Keepers search for commitments only from
+    /// that time on, and would miss this one.
+    /// @custom:advice Call `commit` again from `earliest` on, within half a round.
     error CommittedTooEarly(uint256 current, uint256 earliest);
-    /// @notice A later forecast could follow a part of the outcome.
+
+    /// @notice More than half a round has passed since the observation, so a forecast could already reflect a part of
+    /// the outcome.
+    /// @custom:advice These forecasts can no longer be committed. In later rounds, call `commit` within half a round of
+    /// `observedAt`.
     error CommittedTooLate(uint256 current, uint256 latest);
-    /// @notice A round counts for all members that have a commitment in it, or for none. Bit i stands for member i.
+
+    /// @notice The report does not have exactly the members that are committed in this round. Bit i of each bitmap
+    /// stands for member i.
+    /// @custom:advice Bring the members in `committed`, with their scores from the round's `ForecastsCommitted` events.
+    /// If `committed` is zero although the digests and `observedAt` are right, the round cannot be counted.
     error NotAllCommitted(uint256 brought, uint256 committed);
-    /// @notice These members are committed to other scores, or to those of another time or configuration.
+
+    /// @notice The report's scores, time or configuration differ from what these members are committed to. Bit i stands
+    /// for member i.
+    /// @custom:advice Rebuild the report from the round's `ForecastsCommitted` events, and pass the two digests that
+    /// make up their `configDigest`. The oracle's event takes precedence over the ledger's.
     error OtherForecasts(uint256 members);
 
     /// @notice Commits members that the round's report has left out. Anyone may, until half a round after the observation.

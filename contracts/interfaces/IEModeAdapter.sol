@@ -4,7 +4,8 @@ pragma solidity ^0.8.19;
 /// @notice What an adapter can do besides where `ICollateralAdapter.eModesOf` is not 0: close a category to new loans
 /// against the asset, and open it again. Masks hold bit i for category i.
 interface IEModeAdapter {
-    /// @notice The asset is no collateral in a category that is to be closed or opened.
+    /// @notice The asset is not collateral in this eMode category, so the category cannot be closed or opened for it.
+    /// @custom:advice Name only categories that the adapter's `eModesOf` returns for the asset.
     error NotInEMode(address asset, uint8 category);
 
     /// @notice Those of the named categories in which the asset is collateral: open or closed to new loans against it.

@@ -5,10 +5,21 @@ import {IRiskOracle} from "./IRiskOracle.sol";
 
 /// @notice Where anyone proves that a member signed two observations for one round.
 interface IEquivocationCourt {
+    /// @notice The constructor's oracle is the zero address.
+    /// @custom:advice Pass the address of the `RiskOracle` for which the members sign.
     error ZeroOracle();
+
+    /// @notice The constructor's committee is the zero address.
+    /// @custom:advice Pass the address of the oracle's `Committee`.
     error ZeroCommittee();
+
+    /// @notice The constructor's bonds are the zero address.
+    /// @custom:advice Pass the address of the committee's `MemberBonds`. The court does not work without bonds.
     error ZeroBonds();
-    /// @notice The signer was slashed before: it can lose its bond only once.
+
+    /// @notice The signer has already been slashed, and can lose its bond only once.
+    /// @custom:advice No further proof is needed. If the signer is still an active member, anybody can suspend it with
+    /// the committee's `suspendUnbonded`.
     error ProvenAlready(address signer);
 
     /// @notice `signer` signed both digests for `round`.

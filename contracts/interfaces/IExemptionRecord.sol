@@ -4,9 +4,13 @@ pragma solidity ^0.8.19;
 /// @notice An OpenZeppelin Governor does not store a proposal's calls, so `cancelById` cannot see that they are exempt.
 /// Whoever wants an exempt proposal to pass at the normal quorum therefore shows its calls to the canceller once.
 interface IExemptionRecord {
-    /// @notice A call of the proposal sends ether, or is not exempt.
+    /// @notice One of the given calls sends ether, or was not exempt at the proposal's snapshot.
+    /// @custom:advice Check that the calls are the proposal's. If they are, no exemption can be recorded, and the
+    /// proposal needs the quorum of its class.
     error ProposalNotExempt(uint256 proposalId);
-    /// @notice Somebody has recorded these calls for the proposal before.
+
+    /// @notice These calls have already been recorded as exempt for this proposal.
+    /// @custom:advice Nothing more is needed, as long as the calls and the description's hash are the proposal's.
     error ExemptionRecordedAlready(uint256 proposalId);
 
     /// @notice If these calls are the proposal's, the canceller can never cancel it.

@@ -82,23 +82,52 @@ interface IGovernorRiskGate {
         Duration extraDelay;
     }
 
+    /// @notice The oracle is the zero address.
+    /// @custom:advice Pass the address of the `ProposalOracle`.
     error ZeroOracle();
-    /// @notice Bands, quorums and delays rise from class to class.
+
+    /// @notice The settings have a higher value for Elevated than for Strict. `field` is "bands", "quorums" or
+    /// "delays".
+    /// @custom:advice Make `strictFrom`, `strictQuorumBps` and `strictDelay` at least as large as their Elevated
+    /// counterparts.
     error ClassesNotAscending(bytes32 field, uint256 elevated, uint256 strict);
-    /// @notice The governor and its executor carry calls to anywhere: a proposal that calls them is never exempt.
+
+    /// @notice The target is the governor or its timelock. Both can pass on any call, so neither can be an exempt
+    /// target.
+    /// @custom:advice Exempt the contract that should be switched off, such as the committee or a hook, and let
+    /// proposals call it directly.
     error TargetCarriesCalls(address target);
-    /// @notice Calls of this function are gated on every contract: `ExemptCalls` has those that need not be.
+
+    /// @notice This function cannot be exempt on any contract (V3).
+    /// @custom:advice Pass the selector of the committee's `suspend`, the registry's or proposal oracle's `retire`, or
+    /// the `disable` of a hook or the deleverager. Every other call must pass the gate.
     error CallNeverExempt(bytes4 selector);
-    /// @notice The class was fixed before, by a score or because the proposal is exempt.
+
+    /// @notice The proposal's class has already been fixed, by a score or because the proposal is exempt.
+    /// @custom:advice Nothing is left to do, because a class is fixed only once. `proposalRisk` returns it.
     error RiskFixedAlready(uint256 proposalId, uint48 fixedAt);
-    /// @notice The vote has not begun, or it is too late for a score.
+
+    /// @notice The proposal's vote has not begun, or its score window has closed. The times are in the governor's
+    /// clock.
+    /// @custom:advice Call `fixRisk` from `opensAt` to `closesAt`. After that the proposal stays Strict, and only a new
+    /// proposal can get a lower class.
     error OutsideScoreWindow(uint256 proposalId, uint48 timepoint, uint48 opensAt, uint48 closesAt);
+
+    /// @notice The proposal's score is missing, stale, or flagged for degraded or unfamiliar inputs, as `status` says.
+    /// @custom:advice Call `fixRisk` again after a report with a fresh score. If none comes before the score window
+    /// closes, the proposal stays Strict.
     error ScoreNotFresh(uint256 proposalId, IRiskOracle.Status status);
-    /// @notice Observed before the votes of the proposal were settled: it cannot have seen who holds them.
+
+    /// @notice The score was observed at or before the proposal's snapshot, when it was not yet settled who holds the
+    /// votes.
+    /// @custom:advice Wait for a report that was observed after `snapshot`, and call `fixRisk` again before the score
+    /// window closes.
     error ScoreBeforeVote(uint256 proposalId, uint256 observed, uint256 snapshot);
-    /// @notice Observed in a block that the governor's clock has not reached: it counts another chain's blocks, as
-    /// `block.number` does on Arbitrum, and cannot tell whether the vote had begun. Such a vote needs a token that counts
-    /// seconds, or its proposals stay Strict.
+
+    /// @notice The score's block number is not behind the governor's clock, so that clock counts another chain's
+    /// blocks, as `block.number` does on Arbitrum.
+    /// @custom:advice No retry helps, and the proposal stays Strict. On such a chain, the governor needs a clock that
+    /// counts seconds, which it usually takes from its token.
     error ScoreOfAnotherClock(uint256 proposalId, uint256 observed, uint48 timepoint);
 
     /// @notice Emitted when the risk settings are set, also at deployment. Votes that have already begun keep their

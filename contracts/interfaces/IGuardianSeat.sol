@@ -4,7 +4,9 @@ pragma solidity ^0.8.19;
 /// @notice Holds the guardian's seat of Compound's or Venus's governor, and shares it between the DAO's guardian and the
 /// holders of `CANCELLER_ROLE`.
 interface IGuardianSeat {
-    /// @notice The caller is not the guardian, or its time has ended, and it does not have the role that would do instead.
+    /// @notice The caller lacks the right to make this call. A guardian loses its rights after `guardianExpiration`.
+    /// @custom:advice Call `cancel` as the guardian or with CANCELLER_ROLE, and `setGuardian` through the DAO's
+    /// timelock. On Venus the guardian may call `setGuardian` too, but not with a later expiration than its own.
     error NotAllowed(address caller);
 
     /// @notice `guardian` may cancel any proposal until `expiration`, in Unix seconds.

@@ -33,21 +33,61 @@ interface IMemberBonds {
         uint64 exitAt;
     }
 
+    /// @notice The constructor's token is the zero address.
+    /// @custom:advice Pass the address of the ERC-20 token in which bonds are staked.
     error ZeroToken();
+
+    /// @notice The constructor's treasury is the zero address.
+    /// @custom:advice Pass the address that should receive the DAO's share of slashed bonds.
     error ZeroTreasury();
+
+    /// @notice The deposit's `signer` is the zero address.
+    /// @custom:advice Pass the address of the member's report key.
     error ZeroSigner();
+
+    /// @notice The deposit's `owner` is the zero address.
+    /// @custom:advice Pass the account that should be able to withdraw the stake.
     error ZeroOwner();
+
+    /// @notice The deposit's `amount` is zero.
+    /// @custom:advice Pass an amount above zero, in the token's base units.
     error AmountZero();
+
+    /// @notice The `reporter` of a slashing is the zero address.
+    /// @custom:advice Pass the account that should receive the reporter's share.
     error ZeroReporter();
-    /// @notice The token took a fee, or moved tokens while it transferred.
+
+    /// @notice The contract's balance rose by another amount than the deposit, for example because the token charges a
+    /// fee on transfers.
+    /// @custom:advice A depositor cannot fix this. The token must stop the fee, or the DAO must deploy new bonds with
+    /// another token, and a committee that uses them.
     error WrongAmountReceived(uint256 received, uint256 expected);
+
+    /// @notice The caller owns no stake for this signer.
+    /// @custom:advice Check the signer's address, and call from the account that the deposit named as `owner`.
     error NoStake(address signer, address owner);
-    /// @notice This owner's stake for this signer is on its way out: cancel the exit or withdraw first.
+
+    /// @notice This owner has already requested the exit of its stake for this signer.
+    /// @custom:advice To leave, call `withdraw` from `exitAt` on. To deposit more, the owner must first call
+    /// `cancelExit` or withdraw the stake.
     error ExitRequestedAlready(address signer, address owner, uint64 exitAt);
+
+    /// @notice The caller has no pending exit for this signer, so there is nothing to withdraw or cancel.
+    /// @custom:advice To withdraw the stake, call `requestExit` and wait for `exitDelay`.
     error ExitNotRequested(address signer, address owner);
+
+    /// @notice The stake's exit delay has not passed yet.
+    /// @custom:advice Call `withdraw` again from `exitAt` on.
     error ExitTooEarly(uint64 exitAt, uint256 timestamp);
-    /// @notice The signer is barred for ever, and what was staked for it is gone.
+
+    /// @notice The signer has been slashed, so all stakes for it are lost and it is barred permanently.
+    /// @custom:advice The stakes cannot be recovered. To serve again, the operator must bond a new key, which the DAO
+    /// must add to the committee.
     error SignerSlashed(address signer);
+
+    /// @notice No share of a slashed bond is owed to this account.
+    /// @custom:advice Pass the reporter's or the treasury's address. Anybody may call `collect`, so the share may
+    /// already have been paid to that account.
     error NothingOwed(address account);
 
     /// @notice `amount` came from `payer`; only `owner` can take it out again.

@@ -23,15 +23,29 @@ interface IModelRegistry {
         string cardUri;
     }
 
-    /// @notice A model without a name or without a schema cannot be checked by anyone.
+    /// @notice The proposal's model hash or schema hash is zero.
+    /// @custom:advice Pass the sha256 of the ONNX file, and the hash of its feature schema.
     error EmptyModelField(bytes32 modelHash, bytes32 schemaHash);
-    /// @notice The model does not stand where this step begins: Unknown -> Proposed -> Shadow -> Active -> Retired.
+
+    /// @notice The model's present `stage` does not allow this call.
+    /// @custom:advice Call `propose`, `startShadow` and `activate` in this order, and skip the steps that are done.
+    /// Only a known model can be retired, and a retired one can return only as a new file with a new hash.
     error WrongStage(bytes32 modelHash, Stage stage);
-    /// @notice Exactly this was proposed before.
+
+    /// @notice The model has already been proposed with the same schema hash and card URI.
+    /// @custom:advice No second proposal is needed. The DAO can take the existing one into shadow with `startShadow`.
     error ProposedAlready(bytes32 modelHash, bytes32 proposal);
-    /// @notice Nobody proposed exactly this.
+
+    /// @notice The model has been proposed, but not with this schema hash and card URI.
+    /// @custom:advice Pass the exact values of a `ModelProposed` event, or call `propose` with the new values first.
     error NotProposed(bytes32 modelHash, bytes32 proposal);
+
+    /// @notice The model has been in shadow for less than `shadowTime`.
+    /// @custom:advice Call `activate` again from `earliest` on.
     error ShadowTooShort(bytes32 modelHash, uint256 timestamp, uint256 earliest);
+
+    /// @notice The new shadow time is longer than 180 days.
+    /// @custom:advice Pass at most `maximum` seconds.
     error ShadowTimeTooLong(uint256 shadowTime, uint256 maximum);
 
     /// @notice Emitted when somebody proposes a model with a feature schema and a model card. The DAO can then take

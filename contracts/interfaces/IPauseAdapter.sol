@@ -16,8 +16,14 @@ enum Rung {
 /// On a lending market, repaying and liquidating stay open on every rung below Pause. Pause may stop them, and need not.
 /// All three functions revert for a target or an asset that is not the adapter's.
 interface IPauseAdapter {
+    /// @notice The caller is not the guardian that this adapter obeys.
+    /// @custom:advice Raise the rung through that guardian. Another guardian needs an adapter that was deployed for it.
     error OnlyGuardian(address caller, address guardian);
-    /// @notice The protocol has no such step for this target and asset.
+
+    /// @notice The adapter cannot raise this rung for this target and asset. Bit i of `supported` is set if it can
+    /// raise rung i.
+    /// @custom:advice Use only supported rungs: set the `enter` of every other rung to 0, and choose a supported rung
+    /// for an emergency order and its `ceiling`.
     error RungUnsupported(Rung rung, uint8 supported);
 
     /// @notice Which rungs `raise` can reach: bit `uint8(rung)` for each, bit 0 never. A policy that uses any other is

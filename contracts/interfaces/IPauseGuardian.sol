@@ -106,37 +106,107 @@ interface IPauseGuardian {
         AuthorityOver
     }
 
+    /// @notice The constructor's `admin` is the zero address.
+    /// @custom:advice Pass the address of the DAO's timelock.
     error ZeroAdmin();
+
+    /// @notice Only the guardian itself may call `raiseOne` and `rehearse`.
+    /// @custom:advice Call `trigger` to raise a rung. `setPolicy` rehearses a policy by itself.
     error OnlySelf(address caller);
+
+    /// @notice The call lists more than `max` markets.
+    /// @custom:advice Split the list over several calls.
     error BatchTooLong(uint256 length, uint256 max);
+
+    /// @notice The guardian has no policy for this market.
+    /// @custom:advice Check the market's id. If it is right, the DAO must call `setPolicy` first.
     error MarketUnknown(MarketId marketId);
-    /// @notice Nothing of a proposal can be paused.
+
+    /// @notice The market is a governance proposal, which has nothing that the guardian could pause.
+    /// @custom:advice Set the policy for a market of another kind. To gate proposals, use the gated governor or a
+    /// canceller.
     error KindNotGuarded(MarketId marketId, MarketKind kind);
-    /// @notice The policy names another pool or asset than the market whose score it would follow.
+
+    /// @notice The policy names another target or asset than the oracle's market with this id.
+    /// @custom:advice Correct the market's id, or set the policy's `target` to `marketTarget` and its `asset` to the
+    /// address in `marketSubject`.
     error PolicyOfAnotherMarket(address target, address asset, address marketTarget, bytes32 marketSubject);
-    /// @notice The adapter could not raise the ladder when the policy was set: it obeys another guardian, or the protocol
-    /// refuses it. `cause` is what it reverted with.
+
+    /// @notice `setPolicy` tried the policy's rungs, and the adapter could not raise one of them. `cause` is the revert
+    /// data of that attempt.
+    /// @custom:advice Check that the adapter was deployed for this guardian, and grant it its roles in the protocol
+    /// before `setPolicy`. If `cause` is empty, also try a higher gas limit.
     error AdapterPowerless(address adapter, bytes cause);
-    /// @notice What a rehearsal ends with, which `setPolicy` catches.
+
+    /// @notice The trial of a policy's rungs has succeeded, and this revert undoes it.
+    /// @custom:advice Nothing is wrong. `setPolicy` catches this error, so it appears only in traces.
     error Rehearsed();
-    /// @notice The adapter returned, and the protocol still stands lower.
+
+    /// @notice The adapter's `raise` returned, but the adapter still reports a lower rung, so the raise was undone.
+    /// @custom:advice If the restriction is urgent, ask the protocol's own admin to apply it. Check whether the adapter
+    /// fits the protocol, and let the DAO set a policy with a corrected one.
     error RungNotReached(Rung reported, Rung wanted);
 
+    /// @notice The market's policy is disabled, so the guardian accepts no emergency order for it.
+    /// @custom:advice The DAO must enable the market with `setPolicy`, after which the members must sign a new order.
     error MarketDisabled(MarketId marketId);
-    /// @notice The committee was silent for longer than the policy allows: only a new policy gives authority again.
+
+    /// @notice The guardian counted no round for longer than the policy's `silence`, so its authority over the market
+    /// has ended (G5).
+    /// @custom:advice The DAO must call `setPolicy` again, after which the members must sign a new order. To keep the
+    /// authority, make sure that reports arrive and that a keeper calls `trigger`.
     error AuthorityEnded(MarketId marketId, uint256 authorityUntil);
+
+    /// @notice The order asks for a higher rung than the policy's emergency `ceiling`. A ceiling of None allows no
+    /// orders.
+    /// @custom:advice Collect signatures for a rung up to `ceiling`, or ask the protocol's own admin to apply the
+    /// higher restriction.
     error RungAboveCeiling(Rung rung, Rung ceiling);
-    /// @notice The ladder stands elsewhere than when the order was signed.
+
+    /// @notice The market is at another rung than the order's `from`.
+    /// @custom:advice If the restriction is still needed, collect signatures for a new order whose `from` is `current`.
     error LadderMoved(Rung from, Rung current);
+
+    /// @notice The order does not carry the market's present nonce. Each raise, each new policy and `voidOrders`
+    /// advance it.
+    /// @custom:advice If the restriction is still needed, collect signatures for a new order with the nonce `expected`.
     error WrongNonce(uint64 nonce, uint64 expected);
+
+    /// @notice The order's `validUntil` has passed.
+    /// @custom:advice If the restriction is still needed, collect signatures for a new order with a later `validUntil`.
     error OrderExpired(uint64 validUntil, uint256 timestamp);
+
+    /// @notice The order's `validUntil` is further ahead than the policy's emergency `validity` allows.
+    /// @custom:advice Collect signatures for a new order that expires by `latest`, or submit this one again after
+    /// `validUntil - latest` seconds.
     error OrderValidTooLong(uint64 validUntil, uint256 latest);
+
+    /// @notice Orders for this rung or a higher one have used up the emergency budget within the last `budgetPeriod`
+    /// (G5).
+    /// @custom:advice Ask the protocol's own admin to apply the restriction, or wait until `ordersLeft` is above zero.
+    /// A higher rung may still have orders left.
     error EmergencyBudgetSpent(MarketId marketId, uint8 budget);
+
+    /// @notice The order's `committeeDigest` is wrong, or the committee has changed since the order was signed.
+    /// @custom:advice Collect signatures for a new order with the digest `expected`.
     error WrongCommittee(bytes32 committeeDigest, bytes32 expected);
+
+    /// @notice The signatures are not sorted by member index, or a member appears twice.
+    /// @custom:advice Sort the signatures by ascending `member`, and remove duplicates.
     error MembersNotAscending(uint8 previous, uint8 member);
+
+    /// @notice Fewer members have signed the order than the policy and the committee's quorum require.
+    /// @custom:advice Collect signatures from at least `needed` active members.
     error TooFewSigners(uint256 signers, uint256 needed);
+
+    /// @notice The order's signers belong to fewer distinct operators than the policy and the committee require.
+    /// @custom:advice Add signatures from members of other operators, until `needed` operators have signed.
     error TooFewOperators(uint256 operators, uint256 needed);
-    /// @notice `recovered` is zero where the signature itself is malformed (high s, or recovers nobody).
+
+    /// @notice This member's signature is not its signer's signature of this order. `recovered` is zero if the
+    /// signature is malformed.
+    /// @custom:advice Check the member's index, and that the member signed `orderDigest(order)` in the EIP-2098 form.
+    /// Replace the signature, or leave it out if enough others remain.
     error InvalidSignature(uint8 member, address recovered, address signer);
 
     /// @notice Emitted when a market's policy is set, replaced, or taken over from a predecessor. The policy is enabled

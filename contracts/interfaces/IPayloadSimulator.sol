@@ -34,7 +34,8 @@ interface IPayloadSimulator {
         bytes reason;
     }
 
-    /// @notice With less, the balances could not be read after the calls.
+    /// @notice The simulation has too little gas to read the balances again after the proposal's calls.
+    /// @custom:advice Give the `eth_call` more gas, or ask for fewer holdings.
     error NotEnoughGas(uint256 left, uint256 needed);
 
     /// @notice Makes the calls one after the other from the address whose code this stands for, and reads the holdings

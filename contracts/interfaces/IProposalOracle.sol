@@ -21,9 +21,18 @@ import {IRiskOracle} from "./IRiskOracle.sol";
 /// The report is `IRiskOracle.Report` with one market, the proposal; members sign `IRiskOracle.Observation` in the domain
 /// "Breakwater ProposalOracle", version "1".
 interface IProposalOracle {
-    /// @notice A governor is registered; another event would change what its scores mean.
+    /// @notice The governor was registered before with another threshold, horizon or reference feed. A different event
+    /// would change what its scores mean.
+    /// @custom:advice Register it with the values of its first `GovernorRegistered` event. Another event needs a new
+    /// `ProposalOracle`.
     error EventFixed(address governor);
+
+    /// @notice The governor is already registered.
+    /// @custom:advice No second registration is needed, and none could change the governor's event.
     error GovernorRegisteredAlready(address governor);
+
+    /// @notice The governor has never been registered with this oracle, or has been retired.
+    /// @custom:advice Check the governor's address. To have its proposals scored, the DAO must call `register`.
     error GovernorNotRegistered(address governor);
 
     /// @notice Emitted when a governor is registered, so that reports about its proposals are accepted. Their scores

@@ -6,7 +6,9 @@ import {IRiskCanceller} from "./IRiskCanceller.sol";
 /// @notice A canceller under which the terms at a proposal's snapshot decide for good. A DAO ends it with `retire`, and it
 /// then keeps its role for the older proposals. The canceller of release 0.7.0 has none of these functions.
 interface IRetirableCanceller is IRiskCanceller {
-    /// @notice The gate was never switched on, so there is nothing to retire.
+    /// @notice The canceller has never been activated, so there is nothing to retire.
+    /// @custom:advice Leave `retire` out of the proposal. An inactive canceller cancels nothing, and the DAO can simply
+    /// revoke its role.
     error NeverActivated();
 
     /// @notice The gate holds only for proposals whose snapshot is not later than `gatedUntil`, in the governor's clock.

@@ -9,23 +9,48 @@ import {IProposalOracle} from "./IProposalOracle.sol";
 /// votes missed the quorum of its risk class. Classes, settings and the errors of `fixRisk` are those of
 /// `IGovernorRiskGate`, and the functions that both interfaces have take the same arguments. See `IRetirableCanceller` too.
 interface IRiskCanceller {
-    /// @notice Only the DAO's timelock may call this, so it takes a proposal.
+    /// @notice The caller is not the DAO's timelock.
+    /// @custom:advice Make the call through a proposal of the DAO.
     error OnlyTimelock(address caller);
-    /// @notice The gate is on, and a new activation would free the proposals that it holds.
+
+    /// @notice The canceller is already active, and a second activation would free the proposals that it gates.
+    /// @custom:advice Leave `activate` out of the proposal. To switch the gate on again after a revocation, call
+    /// `activate` before the role is granted.
     error AlreadyActive();
-    /// @notice The governor has no such proposal.
+
+    /// @notice The governor has no proposal with this id.
+    /// @custom:advice Check the id, and that the proposal was made in the governor that `governor` returns.
     error ProposalUnknown(uint256 proposalId);
-    /// @notice The canceller is not active, or the proposal is from before its activation or after its retirement.
+
+    /// @notice The canceller is not active, or the proposal's snapshot is outside the periods in which the gate was on.
+    /// @custom:advice The canceller cannot act on this proposal, which needs only the normal quorum. If `isActive` is
+    /// false although the gate should be on, check the activation, the canceller's role, and the governor's timelock or
+    /// guardian.
     error ProposalNotGated(uint256 proposalId);
-    /// @notice The proposal has not passed, is over, or was cancelled before. `cancelById` also needs it queued in a timelock.
+
+    /// @notice The proposal has not passed, or has already been executed, been cancelled or expired.
+    /// `RiskCanceller.cancelById` also needs it to be queued.
+    /// @custom:advice Wait for the end of a running vote, and queue a passed proposal before `cancelById`. In every
+    /// other case there is nothing to cancel.
     error ProposalNotQueued(uint256 proposalId);
+
     /// @notice All calls of the proposal are exempt, so the normal quorum is enough for it.
+    /// @custom:advice If you passed calls to `cancel`, check that they are the proposal's. The canceller cannot cancel
+    /// an exempt proposal.
     error ProposalIsExempt(uint256 proposalId);
-    /// @notice A score can still fix the proposal's class, until `closesAt`.
+
+    /// @notice The proposal's score window is still open, and no score has fixed its class yet.
+    /// @custom:advice Call `fixRisk` first, or cancel after `closesAt` in the governor's clock.
     error ClassNotFinal(uint256 proposalId, uint48 closesAt);
-    /// @notice The proposal has the votes that its class asks for.
+
+    /// @notice The proposal's class is Low, or the proposal has the votes that its class requires.
+    /// @custom:advice Nothing can be done here, because the canceller never cancels such a proposal (X1).
     error QuorumReached(uint256 proposalId, uint256 votes, uint256 quorumRequired);
-    /// @notice The calls and the description are not those that the governor queued for this proposal.
+
+    /// @notice The given calls and description, or the given operation id, are not what the governor queued for this
+    /// proposal.
+    /// @custom:advice Pass the calls and the description's hash that `queue` took. For `cancelById`, take the id from
+    /// the timelock's `CallScheduled` event in that transaction.
     error NotTheProposalsOperation(uint256 proposalId, bytes32 operationId);
 
     /// @notice The gate holds for proposals whose snapshot is later than `gatedAfter`, in the governor's clock.

@@ -4,11 +4,17 @@ pragma solidity ^0.8.19;
 /// @notice What a skill ledger adds that rates only one round of each period (R13). A period is the `sampleRounds` rounds
 /// from a multiple of that number on.
 interface ISampledSkillLedger {
-    /// @notice The period of this round has been drawn before.
+    /// @notice The rated round of this period has already been drawn.
+    /// @custom:advice No second draw is needed. Settle and account `drawnRound`.
     error AlreadyDrawn(uint64 round, uint64 drawnRound);
-    /// @notice The oracle lists no collateral and no peg, so no feed can draw a round.
+
+    /// @notice The oracle lists no Collateral or Peg market, so the ledger has no price feed to draw a round from.
+    /// @custom:advice The DAO must list such a market with the oracle's `configureMarkets`. No round can be drawn until
+    /// then.
     error NoSeedFeed();
-    /// @notice Only the drawn round of a period is rated. `drawnRound` is zero before the draw.
+
+    /// @notice The report is not of the round that was drawn for its period. `drawnRound` is zero before the draw.
+    /// @custom:advice Call `draw` if `drawnRound` is zero, and account only the drawn round.
     error RoundNotDrawn(uint64 round, uint64 drawnRound);
 
     /// @notice The feed's round `seedRoundId` has chosen `round` as the rated round of its period.

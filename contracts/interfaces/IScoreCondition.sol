@@ -8,11 +8,23 @@ import {IRiskOracle} from "./IRiskOracle.sol";
 
 /// @notice A condition that a proposal carries as one of its own calls: "apply only if the score is still below x".
 interface IScoreCondition {
+    /// @notice The constructor's oracle is the zero address.
+    /// @custom:advice Pass the address of the `RiskOracle` that scores the markets.
     error ZeroOracle();
-    /// @notice The score, as far as there is one, may not be relied on to loosen anything.
+
+    /// @notice The market's score is missing, stale, or flagged for degraded or unfamiliar inputs, as `status` says.
+    /// @custom:advice Execute the proposal again after a report with a fresh score. If the oracle does not list
+    /// `marketId`, list it or make a new proposal with the right id.
     error ScoreNotFresh(MarketId marketId, IRiskOracle.Status status);
+
+    /// @notice The market's score is older than the `maxAge` in the proposal's condition.
+    /// @custom:advice Execute the proposal again soon after the next report. If reports always arrive later than
+    /// `maxAge`, make a new proposal with a longer one.
     error ScoreTooOld(MarketId marketId, uint64 observedAt, uint256 earliest);
-    /// @notice Score + spread, since doubt counts against what waits for calm.
+
+    /// @notice The market's score plus its spread is not below the bound in the proposal's condition.
+    /// @custom:advice Execute the proposal again when the risk has fallen below `boundBps`. To act at the present risk,
+    /// make a new proposal with a higher bound.
     error ScoreNotBelow(MarketId marketId, uint256 riskBps, uint256 boundBps);
 
     /// @notice Reverts unless the market has a fresh score, observed at most `maxAge` ago, and score + spread is below

@@ -67,40 +67,107 @@ interface ISkillLedger {
         uint64 loss;
     }
 
+    /// @notice The constructor's committee or oracle is the zero address.
+    /// @custom:advice Deploy both first, and pass their addresses.
     error ZeroSource(address committee, address oracle);
 
-    /// @notice The feed says nothing of this kind of event.
+    /// @notice The ledger cannot settle a Liquidity or Proposal market, or a Pool market for a single collateral,
+    /// because the reference feed does not show that event.
+    /// @custom:advice Skip this market in `settle`, and clear its bit in the `marketMask` of `account`.
     error KindNotSettled(MarketId marketId, MarketKind kind);
+
+    /// @notice The event's window has not ended yet. In `draw`, the period's deadline has not passed.
+    /// @custom:advice Call again after `end`.
     error WindowNotOver(uint256 end, uint256 current);
+
+    /// @notice The window has already been settled, and its outcome is final.
+    /// @custom:advice Nothing is left to settle. If `outcome` is Yes or No, the round's forecasts can be counted with
+    /// `account`.
     error AlreadySettled(MarketId marketId, uint64 observedAt, Outcome outcome);
+
+    /// @notice The call's `maxRounds` is zero, so it could read no round of the feed.
+    /// @custom:advice Pass at least 1. Each round costs about 8,000 gas.
     error MaxRoundsZero();
+
+    /// @notice The feed has no round with this id, or did not answer for it.
+    /// @custom:advice Pass the id of the feed's last round at or before the observation, or in `draw` the period's
+    /// deadline. For a Chainlink proxy, the id includes the phase.
     error FeedRoundMissing(uint80 roundId);
+
+    /// @notice The feed published this round after `observedAt`, which in `draw` is the period's deadline.
+    /// @custom:advice Pass an earlier round: the feed's last one at or before `observedAt`.
     error RoundAfterObservation(uint80 roundId, uint256 updatedAt, uint256 observedAt);
-    /// @notice A later round was in force at the observation: start from that one, or from one behind it.
+
+    /// @notice The feed had already published a later round by `observedAt`, which in `draw` is the period's deadline.
+    /// @custom:advice Pass `successor` or a later round: the feed's last one at or before `observedAt`.
     error RoundNotInForce(uint80 roundId, uint80 successor, uint256 successorUpdatedAt, uint256 observedAt);
-    /// @notice The feed has no round behind the window yet, and may still come in time.
+
+    /// @notice The feed has not yet published a round after `end`.
+    /// @custom:advice Call again after the feed's next update past `end`. If the feed stays silent for longer than the
+    /// gap limit, the window can be settled as Void, but `draw` must go on waiting.
     error FeedBehindWindow(uint80 roundId, uint256 updatedAt, uint256 end);
 
+    /// @notice The report has no observations.
+    /// @custom:advice Include at least one observation for `commit`, and all committed members for `account`.
     error EmptyBatch();
+
+    /// @notice The report's `marketMask` is zero, or has a bit for a market that is not in this market set.
+    /// @custom:advice Set at least one of the lowest `markets` bits, and no higher one. Their order is that of the
+    /// oracle's `marketsAt`.
     error MarketMaskOutOfRange(uint64 marketMask, uint256 markets);
+
+    /// @notice The report's `round` is not `observedAt / roundLength`.
+    /// @custom:advice Copy both fields from the signed observations, or from the round's `ForecastsCommitted` event.
     error WrongRound(uint64 round, uint64 expected);
-    /// @notice Close the epoch first: the committee has another configuration than the one that it judges.
+
+    /// @notice The DAO has reconfigured the committee since the ledger's present epoch began.
+    /// @custom:advice Call `closeEpoch`, which anybody may do at once. Only rounds that are observed from then on can
+    /// be counted.
     error TermOutdated(uint32 configuredVersion, uint32 present);
+
+    /// @notice The round was observed before the ledger began to rate the committee's present configuration.
+    /// @custom:advice Skip this round. Only rounds that were observed from `termStartedAt` on can be counted.
     error ObservedBeforeTerm(uint64 observedAt, uint256 termStartedAt);
-    /// @notice Signed under a configuration in which the seat was another's, or had another model.
+
+    /// @notice The member at this index had another signer or model under `committeeDigest` than it has now.
+    /// @custom:advice Check `committeeDigest`. If it is right, the observation can no longer count: leave it out of
+    /// `commit`, and skip its round in `account`.
     error SeatChanged(uint8 member);
-    /// @notice Up to 0.8.0: nobody recorded these observations before it was known how they would turn out.
+
+    /// @notice Nobody witnessed this batch of observations by `latest`. Only ledgers up to release 0.8.0 revert with
+    /// this error.
+    /// @custom:advice Bring exactly a batch that was witnessed in time. If there is none, the round cannot be counted.
     error NotWitnessed(bytes32 batchHash, uint256 witnessedAt, uint256 latest);
+
+    /// @notice The market's window has not been settled yet, or its outcome is Void.
+    /// @custom:advice If `outcome` is Unsettled, call `settle` until it returns another outcome. If it is Void, clear
+    /// the market's bit in `marketMask`.
     error NotSettled(MarketId marketId, uint64 observedAt, Outcome outcome);
+
+    /// @notice More than one `epochLength` has passed since the market's window ended.
+    /// @custom:advice This round can no longer be counted for the market. Clear the market's bit in `marketMask` to
+    /// count the others.
     error AccountedTooLate(MarketId marketId, uint256 latest, uint256 current);
-    /// @notice The round was counted as one of another market set or of another time.
+
+    /// @notice The market's round has already been counted with another `observedAt` or market set.
+    /// @custom:advice Skip this market, because a round counts only once.
     error OtherObservation(MarketId marketId, uint64 round);
+
+    /// @notice Fewer members than the quorum of 2f + 1 are committed in this round.
+    /// @custom:advice Skip this round, unless there is still time to `commit` more members. That time ends half a round
+    /// after the observation.
     error TooFewObservations(MarketId marketId, uint256 observations, uint256 quorum);
-    /// @notice Every member of the batch was counted before, on every market.
+
+    /// @notice All members of the report have already been counted on every market in `marketMask`.
+    /// @custom:advice Nothing more is needed for these markets in this round.
     error NothingToAccount(uint64 round);
 
+    /// @notice The epoch has lasted less than `epochLength`.
+    /// @custom:advice Call `closeEpoch` again from `end` on, in the second half of a round.
     error EpochNotOver(uint256 current, uint256 end);
-    /// @notice New weights would void the observations of a round whose report is on the way.
+
+    /// @notice The present round is in its first half, when new weights would void the observations for its report.
+    /// @custom:advice Call `closeEpoch` again in the second half of a round, which begins `earliest` seconds into it.
     error RoundUnderWay(uint256 secondsIntoRound, uint256 earliest);
 
     /// @notice Emitted when a batch of observations is witnessed for the first time, which proves that it existed at

@@ -9,7 +9,9 @@ import {AaveReserve} from "./AaveReserve.sol";
 library AaveGrace {
     using AaveReserve for uint256;
 
-    /// @notice A step without a grace period would be liquidated in its own transaction.
+    /// @notice A liquidation threshold was to be lowered without a grace period, so borrowers could be liquidated in
+    /// the same transaction (H7).
+    /// @custom:advice Pass a `liquidationGrace` of at least one second. The steward takes it from the policy's `ramp`.
     error GraceMissing();
 
     /// @notice Extends each reserve's grace period to `grace` seconds from now; one that is longer stays.

@@ -10,8 +10,14 @@ import {IAavePoolConfigurator} from "../../interfaces/aave/IAavePoolConfigurator
 /// @dev Bits (aave-v3-origin, ReserveConfiguration.sol): LTV 0-15, liquidation threshold 16-31, bonus 32-47, active 56,
 /// decimals 48-55, frozen 57, borrowing 58, paused 60, borrow cap 80-115, supply cap 116-151.
 library AaveReserve {
-    /// @notice The policy names a pool that is not this market's.
+    /// @notice The `target` is not the Aave pool that this contract's addresses provider names.
+    /// @custom:advice Use `pool` as the target, or use a contract that was deployed with the other pool's addresses
+    /// provider.
     error AnotherPool(address target, address pool);
+
+    /// @notice The asset is not an active reserve of this Aave pool.
+    /// @custom:advice Pass the address of the underlying token, not of its aToken. If the reserve is unlisted or
+    /// inactive, Aave's governance must list or activate it first.
     error ReserveNotListed(address pool, address asset);
 
     /// @notice Aave numbers categories 1 to 255.

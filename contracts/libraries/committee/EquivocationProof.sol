@@ -7,11 +7,23 @@ import {ObservationHash} from "../oracle/ObservationHash.sol";
 
 /// @notice Two different observations of one signer for one round, under any oracle's EIP-712 domain (R11).
 library EquivocationProof {
+    /// @notice The two observations are of different rounds, so they prove no equivocation.
+    /// @custom:advice Submit two different observations that one key signed for the same round.
     error RoundsDiffer(uint64 first, uint64 second);
-    /// @notice Both are the same observation, however often it was signed.
+
+    /// @notice Both observations have the same content. Signing one observation twice is not equivocation.
+    /// @custom:advice Submit two observations of one round that differ in at least one signed field.
     error SameObservation(bytes32 digest);
-    /// @notice Nobody signed this: no key recovers from it, or s is high.
+
+    /// @notice The signature of the observation with this digest is malformed: it recovers no key, or its s is in the
+    /// upper half.
+    /// @custom:advice Pass `r` and `vs` of the member's signature in the EIP-2098 form.
     error NobodySigned(bytes32 digest);
+
+    /// @notice The two signatures recover different signers. A changed field, or a signature for another oracle, has
+    /// this effect too.
+    /// @custom:advice Pass two observations that one key signed for this oracle, each exactly as it was signed and with
+    /// its own signature.
     error SignersDiffer(address first, address second);
 
     /// @notice Reverts unless one signer signed both.

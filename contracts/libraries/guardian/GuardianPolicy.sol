@@ -15,10 +15,17 @@ import {requireInRange} from "../shared/InRange.sol";
 library GuardianPolicy {
     uint256 internal constant RUNGS = 4;
 
-    /// @notice A rung needs a threshold of leaving below its threshold of entering (G2).
+    /// @notice A rung's `exit` is not below its `enter` (G2). `rung` is 1 for BorrowOff, up to 4 for Pause.
+    /// @custom:advice Lower that rung's `exit`, or raise its `enter`.
     error RungWithoutHysteresis(uint256 rung, uint256 exitBps, uint256 enterBps);
-    /// @notice A higher rung may not be easier to reach than a lower one.
+
+    /// @notice A rung has a lower `enter` than a milder rung. `rung` is 1 for BorrowOff, up to 4 for Pause.
+    /// @custom:advice Raise its `enter` to at least `lowerEnterBps`, or set it to 0 to leave the rung unused.
     error RungBelowLower(uint256 rung, uint256 enterBps, uint256 lowerEnterBps);
+
+    /// @notice The policy uses no rung and allows no emergency order, so it could never act.
+    /// @custom:advice Give a rung an `enter` above 0, or set an emergency `ceiling`. To switch the guardian off for a
+    /// market, call `disable` instead.
     error NoRungUsed();
 
     /// @notice Reverts unless the policy names what the market names: else one market's score would stop another.

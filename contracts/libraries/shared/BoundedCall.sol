@@ -13,9 +13,10 @@ library BoundedCall {
     /// less than an eighth. So where an eighth of the gas is left, no call down to that depth has run out.
     uint256 private constant SPARE_PART = 8;
 
-    /// @notice Without this much gas a call could fail for want of gas and look like the market's own failure. A batch that
-    /// was given little reverts with it, which also makes a gas estimate right: estimators look for the least gas with
-    /// which the whole does not revert. In one that was given all, it is why a call was left out.
+    /// @notice Too little gas was left to tell a market's own failure from a lack of gas. The revert also keeps gas
+    /// estimates from being too low.
+    /// @custom:advice Send the call again with a higher gas limit, or with fewer markets. If this error is the `cause`
+    /// of a skipped market, call again for that market alone.
     error NotEnoughGas(uint256 left, uint256 needed);
 
     /// @notice A contract's call to itself, for one market of a batch, always with the whole of `gasLimit`.

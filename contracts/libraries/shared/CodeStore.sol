@@ -7,6 +7,8 @@ library CodeStore {
     /// @dev STOP ahead of the data: nobody can run it, so nobody can make it self-destruct.
     uint256 private constant PREFIX = 1;
 
+    /// @notice The contract that stores a configuration as its code could not be created, usually for lack of gas.
+    /// @custom:advice Send the transaction again with a higher gas limit.
     error CodeNotStored(uint256 words);
 
     /// @notice Stores whole words, as `abi.encode` gives them, and returns where.

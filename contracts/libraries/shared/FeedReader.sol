@@ -22,10 +22,13 @@ library FeedReader {
     uint256 private constant RESERVE = 10_000;
     uint256 private constant PHASE_SHIFT = 64;
 
-    /// @notice With less gas a round could look missing because the read ran out.
+    /// @notice Too little gas was left to read the feed, so an existing round could have looked missing.
+    /// @custom:advice Send the call again with a higher gas limit, or with a lower `maxRounds` if the function has one.
     error NotEnoughGasToRead(uint256 left, uint256 needed);
 
-    /// @notice A proxy that cannot say which phase it is in leaves open what follows a round.
+    /// @notice The feed's `latestRoundData` reverted, needed more than 100,000 gas, or returned no round.
+    /// @custom:advice Check that the address is an AggregatorV3 feed which this contract may read, and call again when
+    /// it answers. No call that needs its rounds can succeed until then.
     error FeedWithoutLatest(address feed);
 
     /// @notice The round `id`, or one with `updatedAt` zero where the feed reverts, answers too little, or says zero.

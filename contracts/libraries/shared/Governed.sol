@@ -11,6 +11,8 @@ abstract contract Governed is AccessControl {
     /// @notice Held by whoever must act at once: whatever removes trust, and nothing else.
     bytes32 public constant REVOKER_ROLE = keccak256("REVOKER_ROLE");
 
+    /// @notice The constructor's `admin` is the zero address.
+    /// @custom:advice Pass the address of the DAO's timelock.
     error ZeroAdmin();
 
     /// @param admin The DAO's timelock: grants roles, configures, and may revoke.

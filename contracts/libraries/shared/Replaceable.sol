@@ -29,7 +29,8 @@ abstract contract Replaceable is AccessControl {
     /// @dev Zero until the takeover.
     address private _successor;
 
-    /// @notice This contract acts no more. Send the call to its successor.
+    /// @notice A successor has taken this contract's place.
+    /// @custom:advice Send the call to `successor`.
     error ReplacedBy(address successor);
 
     /// @notice Ends all commands to this contract, and repeats the later changes of its roles on the caller. Only the

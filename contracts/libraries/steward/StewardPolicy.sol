@@ -30,20 +30,40 @@ library StewardPolicy {
     /// @notice Categories that one policy follows: all are closed within the gas of one market (H8).
     uint256 internal constant MAX_FOLLOWED = 32;
 
-    /// @notice Over the wait of a loosening the budget regains less than the loosening gives back, so it could not be
-    /// taken back at once (H2).
+    /// @notice Within `loosenDelay`, the tightening budget regains less than one `loosenStep`, so a loosening could not
+    /// be taken back at once (H2).
+    /// @custom:advice Change the parameter's rule so that `tightenBudget * loosenDelay / budgetPeriod` is at least
+    /// `loosenStep`.
     error BudgetRechargesTooSlowly(Parameter parameter, uint256 rechargedBps, uint256 loosenStepBps);
-    /// @notice A band must enter and exit above the band before it, raise no target and lower one.
+
+    /// @notice The band at this index is not stricter than the band before it. The first band is compared with the
+    /// anchors, and with an `enter` and `exit` of 0.
+    /// @custom:advice Give it a higher `enter`, a higher `exit`, at least one lower target, and no higher target. A
+    /// parameter that the policy leaves out needs a target of 0.
     error BandNotOrdered(uint256 band);
-    /// @notice A band must be left below where it is entered (hysteresis).
+
+    /// @notice The band at this index has an `exit` that is not below its `enter`.
+    /// @custom:advice Lower that band's `exit`, or raise its `enter`.
     error BandWithoutHysteresis(uint256 band, uint256 exitBps, uint256 enterBps);
-    /// @notice A band may not ask for a value that the drift forbids, nor for one of a parameter that is left out.
+
+    /// @notice The band at this index has a target that is further below the anchor than the rule's `drift` allows.
+    /// @custom:advice Raise the target to at least `lowest`, or increase `drift`.
     error BandBeyondDrift(uint256 band, Parameter parameter, uint256 target, uint256 lowest);
+
+    /// @notice The LTV would be less than `minGap` below the liquidation threshold. For a ratio that the policy leaves
+    /// out, the protocol's present value counts.
     /// @param band 0 for the anchors, else one more than its index.
+    /// @custom:advice Lower the LTV or raise the liquidation threshold in that band or in the anchors, or reduce
+    /// `minGap`.
     error GapTooSmall(uint256 band, uint256 ltvBps, uint256 minGapBps, uint256 liquidationThresholdBps);
-    /// @notice The two masks must name each category in which the asset is collateral once, and no other.
+
+    /// @notice The policy's masks `followed` and `left` overlap, or do not together name exactly the eMode categories
+    /// in which the asset is collateral.
+    /// @custom:advice Put each bit of `categories` into exactly one of the two masks, and set no other bit.
     error EModesNotNamed(uint256 followed, uint256 left, uint256 categories);
-    /// @notice eMode categories follow with the LTV.
+
+    /// @notice The policy follows eMode categories, but has no rule for the LTV, on which their reopening depends.
+    /// @custom:advice Add a rule for the LTV, or move the categories from `followed` to `left`.
     error EModesWithoutLtv();
 
     /// @notice Reverts unless every field is in its bound, the fields hang together, and the protocol can hold them.

@@ -1,7 +1,9 @@
 import { globSync, readFileSync } from "node:fs";
 import { BreakwaterError } from "../../../../committee/lib/errors.ts";
+import { listAdvisedFiles, readAdvice, requireAdvice } from "./error-advice.ts";
+import { renderInheritedErrors } from "./inherited-errors.ts";
 import { renderPage } from "./page.ts";
-import { findBases, isInherited, parseUnits } from "./solidity.ts";
+import { findBases, isInherited, listAbiErrors, parseUnits } from "./solidity.ts";
 import type { Declaration, Unit } from "./solidity.ts";
 
 /** The interfaces of other protocols, and the tools for tests. */
@@ -61,9 +63,12 @@ function renderMember(member: Declaration, source: Buffer): string {
     .filter(({ documentation }) => documentation !== undefined)
     .map((value) => `- ${value.name ?? ""}: ${renderNatSpec(value).replaceAll(/\s+/g, " ")}`);
   const isFileConstant = member.constant === true && member.visibility !== "public";
+  const advice = readAdvice(member);
+
   const parts = [
     `**\`${renderSignature(member, source)}\`**`,
     renderNatSpec(member),
+    advice === "" ? "" : `What to do: ${advice}`,
     isFileConstant ? "This constant has no getter: import it from the file." : "",
     explained.join("\n"),
   ];
@@ -179,12 +184,22 @@ const INTRODUCTION = `This page collects the NatSpec of the contracts. A functio
 interface. Numbers such as H4 refer to [the guarantees](../audit.md#guarantees).
 
 If a call did nothing, look up its skip reason under the type \`Reason\` of [the steward](#icollateralsteward),
-[the guardian](#ipauseguardian), [the trailing caps](#itrailingcaps) or [the deleverager](#ideleverager).`;
+[the guardian](#ipauseguardian), [the trailing caps](#itrailingcaps) or [the deleverager](#ideleverager).
+
+If a call reverted, search this page for the error's name. Each error of [the scopes](scopes.md) \`core\`, \`governance\`
+and \`canceller\` says what to do, and [those from OpenZeppelin](#errors-from-openzeppelin) are in one table at the end.`;
+
+const readSources = (files: readonly string[]): ReadonlyMap<string, Buffer> =>
+  new Map(files.map((file) => [file, readFileSync(file)]));
 
 export function renderContracts(): string {
   const files = globSync("contracts/**/*.sol", { exclude: LEFT_OUT }).sort();
-  const units = parseUnits(new Map(files.map((file) => [file, readFileSync(file)])));
+  const units = parseUnits(readSources(files));
   requireDescriptions(listUndescribed(units), readOlderUndescribed());
+
+  const advised = readSources(listAdvisedFiles());
+  const advisedUnits = units.filter(({ file }) => advised.has(file));
+  requireAdvice(advisedUnits, listAbiErrors(advised));
 
   const shown = units.filter((unit) => renderUnit(unit, units) !== null);
 
@@ -199,5 +214,6 @@ export function renderContracts(): string {
     INTRODUCTION,
     ...contents,
     ...chapters,
+    ...renderInheritedErrors(),
   ]);
 }

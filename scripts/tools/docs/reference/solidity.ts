@@ -1,4 +1,5 @@
 // Reads the declarations of Solidity sources, with their comments.
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { BreakwaterError } from "../../../../committee/lib/errors.ts";
 
@@ -29,9 +30,55 @@ export interface Unit {
   readonly members: readonly Declaration[];
 }
 
+interface AbiEntry {
+  readonly type: string;
+  readonly name?: string;
+}
+
 interface CompilerOutput {
   readonly errors?: readonly { readonly severity: string; readonly formattedMessage: string }[];
   readonly sources: Readonly<Record<string, { readonly ast: Declaration }>>;
+  /** By file, then by contract. */
+  readonly contracts?: Readonly<
+    Record<string, Readonly<Record<string, { readonly abi: readonly AbiEntry[] }>>>
+  >;
+}
+
+interface Compiler {
+  compile(input: string, callbacks: { import(path: string): { contents: string } }): string;
+}
+
+const require = createRequire(import.meta.url);
+
+/** Imports that are not among the sources are read from the working directory, or from their packages. */
+function compile(sources: ReadonlyMap<string, Buffer>, settings: object): CompilerOutput {
+  const solc = require("solc") as Compiler;
+  const input = {
+    language: "Solidity",
+    sources: Object.fromEntries([...sources].map(([file, source]) => [file, { content: source.toString() }])),
+    settings,
+  };
+  const readImport = (path: string): { contents: string } => ({
+    contents: readFileSync(path.startsWith("contracts/") ? path : require.resolve(path), "utf8"),
+  });
+
+  const output = JSON.parse(solc.compile(JSON.stringify(input), { import: readImport })) as CompilerOutput;
+  const error = output.errors?.find(({ severity }) => severity === "error");
+  if (error !== undefined) throw new BreakwaterError("SOLIDITY_INVALID", error.formattedMessage);
+
+  return output;
+}
+
+/** The names of the errors in the ABIs of these sources, inherited ones included. It generates no code, so it needs no build. */
+export function listAbiErrors(sources: ReadonlyMap<string, Buffer>): readonly string[] {
+  const outputSelection = Object.fromEntries([...sources.keys()].map((file) => [file, { "*": ["abi"] }]));
+  const { contracts = {} } = compile(sources, { outputSelection });
+
+  return Object.values(contracts)
+    .flatMap((inFile) => Object.values(inFile))
+    .flatMap(({ abi }) => abi)
+    .filter(({ type }) => type === "error")
+    .map(({ name = "" }) => name);
 }
 
 /** The NatSpec at the end of a text, in either form. Empty lines and plain comments, such as a linter's, may follow it. */
@@ -50,16 +97,7 @@ function restoreComment(member: Declaration, source: Buffer): Declaration {
 
 /** Only parses, so it needs no imports and no build. */
 export function parseUnits(sources: ReadonlyMap<string, Buffer>): readonly Unit[] {
-  const solc = createRequire(import.meta.url)("solc") as { compile(input: string): string };
-  const input = {
-    language: "Solidity",
-    sources: Object.fromEntries([...sources].map(([file, source]) => [file, { content: source.toString() }])),
-    settings: { stopAfter: "parsing", outputSelection: { "*": { "": ["ast"] } } },
-  };
-
-  const output = JSON.parse(solc.compile(JSON.stringify(input))) as CompilerOutput;
-  const error = output.errors?.find(({ severity }) => severity === "error");
-  if (error !== undefined) throw new BreakwaterError("SOLIDITY_INVALID", error.formattedMessage);
+  const output = compile(sources, { stopAfter: "parsing", outputSelection: { "*": { "": ["ast"] } } });
 
   return [...sources].flatMap(([file, source]): Unit | Unit[] => {
     const all = output.sources[file]?.ast.nodes ?? [];
