@@ -64,7 +64,7 @@ describeWithData("The scores of the real proposals", function () {
       benign,
     );
 
-    expect([proposals, classes]).to.deep.equal([115, { Low: 45, Elevated: 47, Strict: 23 }]);
+    expect([proposals, classes]).to.deep.equal([115, { Low: 45, Elevated: 46, Strict: 24 }]);
     expect(rows.map(({ raised }) => raised.length)).to.deep.equal([0, 1, 1, 0, 6, 12]);
   });
 
