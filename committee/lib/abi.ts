@@ -192,6 +192,7 @@ export const rebalancerAbi = new Abi([
   "event Rebalanced(bytes32 indexed edgeId, uint8 indexed direction, uint64 indexed round, uint256 sharesOut, uint256 assets, uint256 sharesIn)",
   "function asset() view returns (address)",
   "function edgeOf(bytes32 edgeId) view returns ((address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove))",
+  "function hasEvent(bytes32 edgeId) view returns (bool)",
   "function oracle() view returns (address)",
   "function preview(bytes32 edgeId) view returns (uint8 direction, uint8 reason)",
   "function rebalance(bytes32[] edgeIds)",

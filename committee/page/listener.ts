@@ -187,7 +187,7 @@ function send(
     "cache-control": "no-cache",
     "x-content-type-options": "nosniff",
     "referrer-policy": "no-referrer",
-    ...((code !== 200 || url?.startsWith(IMPORTED) !== true) && {
+    ...(!(url?.startsWith(IMPORTED) === true && type === TYPES[".js"]) && {
       "content-security-policy": policy(url === RUNS_MODELS ? "'self' 'wasm-unsafe-eval'" : "'self'"),
     }),
     ...(code === 413 ? { connection: "close" } : {}),

@@ -9,6 +9,7 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IRiskOracle} from "../interfaces/IRiskOracle.sol";
 import {ITreasuryRebalancer} from "../interfaces/ITreasuryRebalancer.sol";
 import {EdgeRows} from "../libraries/liquidity/EdgeRows.sol";
+import {ScoreReader} from "../libraries/liquidity/ScoreReader.sol";
 import {VaultMove} from "../libraries/liquidity/VaultMove.sol";
 import {BoundedCall} from "../libraries/shared/BoundedCall.sol";
 import {Governed} from "../libraries/shared/Governed.sol";
@@ -218,6 +219,12 @@ contract TreasuryRebalancer is ITreasuryRebalancer, Governed, ReentrancyGuardTra
 
     function preview(bytes32 edgeId) external view override returns (Direction direction, Reason reason) {
         (, direction, , reason) = _look(edgeId);
+    }
+
+    /// @notice Whether the edge's market is still listed with the event that it had when the edge was set. `preview` tells
+    /// that only while the market has a score.
+    function hasEvent(bytes32 edgeId) external view returns (bool) {
+        return ScoreReader.hasEvent(oracle, _edges[edgeId].marketId, _states[edgeId].eventHash);
     }
 
     function edgeOf(bytes32 edgeId) external view override returns (Edge memory) {

@@ -151,6 +151,20 @@ describe("npx breakwater deploy with incentives and a treasury", function () {
     expect(await trial.check()).to.match(GREEN);
   });
 
+  it("sets an edge and its gates anew after their market's event has changed, before there is a score", async () => {
+    const gates = readRecord().incentives!;
+    trial.edit((file) => (file.oracle.horizon = 3 * DAY));
+
+    expect(await carryOut()).to.contain("stops once its market is changed");
+    expect(await trial.check().then(() => "", String))
+      .to.contain("edges.0 follows an event that its market no longer has")
+      .and.to.contain("switch its rewards");
+
+    await carryOut();
+    expect(await trial.check()).to.match(GREEN);
+    expect(gates).to.not.include(await funds.manager.getEmissionAdmin(funds.reward));
+  });
+
   it("is not green with a refuge that takes no deposit", async () => {
     const refuge = await connection.ethers.deployContract("FickleVault", [await funds.from.asset(), 0]);
     await refuge.setLimits(0, 0);

@@ -116,6 +116,7 @@ async function readGate(
 
 /** Those of the rebalancer's reasons that pass by themselves. */
 const WAITS = new Map<bigint, string>([
+  [REASON.noScore, "it has no score, so nothing moves"],
   [REASON.oldScore, "its score is too old, so nothing moves"],
   [REASON.noReference, "a move is due, but a vault has not told what its shares are worth"],
 ]);

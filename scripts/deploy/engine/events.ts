@@ -4,7 +4,7 @@ import { ZeroHash, id as hashOfText } from "ethers";
 import { readAllLogs } from "../../../committee/chain/logs.ts";
 import type { RawLog } from "../../../committee/chain/logs.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
-import { deleveragerPolicyAbi } from "../../../committee/lib/abi.ts";
+import { deleveragerPolicyAbi, rebalancerAbi } from "../../../committee/lib/abi.ts";
 import { EventArchive } from "../../events/archive.ts";
 import { SearchBudget } from "../../events/budget.ts";
 import { DeployError } from "./chain.ts";
@@ -31,6 +31,8 @@ const TOPICS = [
   "Bound(bytes32,string,address,bytes32)",
   "Unbound(bytes32)",
   ...deleveragerPolicyAbi.fragments.map((event) => event.format()),
+  "VaultApproved(address)",
+  rebalancerAbi.getEvent("EdgeSet")?.format() ?? "",
   "Submit(bytes4,bytes,uint256)",
 ].map(hashOfText);
 

@@ -7,13 +7,16 @@ import { hashFiles, listFilesBelow } from "./files.mjs";
 /** The hash of the sources that the derived files come from. It is committed, so a new clone compiles nothing to know it. */
 const RECORD = inRoot("scripts", "tools", "generate", "sources.sha256");
 
-const hashSources = () => `${hashFiles(["hardhat.config.ts", ...listFilesBelow("contracts", ".sol")])}\n`;
+const hashSources = () => `${hashFiles(listFilesBelow("contracts", ".sol"))}\n`;
 
 export const isDerivedStale = () => existsSync(RECORD) && readFileSync(RECORD, "utf8") !== hashSources();
 
 /** Resolves once `write` has derived the files, and notes the sources as they were before it began. */
 export async function recordDerived(write) {
   const hash = hashSources();
+
+  // If `write` fails half way and the change is then undone, the files must not pass for those of the old sources.
+  writeFileSync(RECORD, "unfinished\n");
   await write();
   writeFileSync(RECORD, hash);
 }

@@ -1,5 +1,5 @@
-// What keeps an edge of the treasury from moving funds. It does not depend on how high the score is, so it is known before
-// a crash. The health check and Markets both ask here.
+// What keeps an edge of the treasury from moving funds. It does not depend on the score, so it is known before a crash.
+// The health check and Markets both ask here.
 import type { Answers } from "../../../chain/views.ts";
 import { rebalancerAbi } from "../../../lib/abi.ts";
 import type { View } from "../../../lib/calls.ts";
@@ -18,12 +18,14 @@ export const REASON = {
   noReference: 9n,
 } as const;
 
+const OTHER_EVENT = "its market has another event by now, or is removed, so nothing moves";
+
 /** The reasons that no score and no waiting will end. */
 const STANDSTILLS: ReadonlyMap<bigint, string> = new Map([
   [REASON.unknown, "the rebalancer does not know this edge, so nothing moves"],
   [REASON.halted, "its moves are halted, and only the DAO can start them again"],
   [REASON.dropped, "one of its vaults is no longer approved, so nothing moves"],
-  [REASON.eventChanged, "its market has another event by now, so nothing moves"],
+  [REASON.eventChanged, OTHER_EVENT],
 ]);
 
 /** Null for a view that is not answered. */
@@ -98,18 +100,20 @@ async function describeApproval(
 /** Each names the direction that it concerns, because funds may well move in the other. */
 export async function listObstacles(address: string, edgeId: string, read: Read): Promise<string[]> {
   const rebalancer = rebalancerAbi.at(address);
-  const [preview, edge, holder, state, total] = await read([
+  const [preview, edge, holder, state, total, hasEvent] = await read([
     rebalancer.preview(edgeId),
     rebalancer.edgeOf(edgeId),
     rebalancer.treasury(),
     rebalancer.stateOf(edgeId),
     rebalancer.totalCap(),
+    rebalancer.hasEvent(edgeId),
   ]);
   if (preview === null || edge === null || holder === null || state === null || total === null)
     return ["it does not answer"];
 
   const { from, refuge, minMove } = edge;
-  const standstill = STANDSTILLS.get(preview.reason);
+  // A rebalancer of release 0.8.0 lacks `hasEvent`, and shows a changed event only once the market has a score.
+  const standstill = STANDSTILLS.get(preview.reason) ?? (hasEvent === false ? OTHER_EVENT : undefined);
   if (standstill !== undefined) return [standstill];
   if (edge.dailyCap < minMove || total.dailyCap < minMove)
     return ["a daily cap is below the least move, so nothing moves"];
@@ -121,8 +125,6 @@ export async function listObstacles(address: string, edgeId: string, read: Read)
   const ofBack = (toReturn ?? 0n) >= minMove ? await findVaultLimit(back, read) : undefined;
 
   return trueOf([
-    // The oracle forgets the score of a market that is removed or changed, and the rebalancer then gives no other reason.
-    preview.reason === REASON.noScore && "its market has no score, so nothing moves",
     ofOut !== undefined && `no funds can move to the refuge, because ${ofOut}`,
     ofBack !== undefined && `no funds can return from the refuge, because ${ofBack}`,
     await describeApproval(out, "the normal vault", address, read),

@@ -36,6 +36,9 @@ export interface Changes {
 const CALL_GAS = 150_000;
 const POLICY_GAS = 2_500_000;
 
+const FUNDS_COME_LATER =
+  "An incentive gate or an edge of the treasury stops once its market is changed. Run this again after the list of markets has changed, and pass what it then asks for.";
+
 const batchOf = (title: string, calls: readonly Call[], gas = CALL_GAS, kind?: StepKind): Batch[] =>
   calls.length === 0 ? [] : [{ kind, title, calls, gas: gas * calls.length }];
 
@@ -49,13 +52,13 @@ export async function readChanges(input: CheckInput): Promise<Changes> {
   const scoring = batchOf("Have the governor's proposals scored", scheduled);
   const listing = await marketChanges(input);
   // An edge and a gate keep the event that their market has when they are set up, so they wait for a new list.
-  const funds =
-    listing.length > 0 ? [] : await input.breakwater.funds?.changes((...query) => eventsOf(input, ...query));
-  const rest = [listing, await policyChanges(input), funds ?? [], scoring, await settingChanges(input)];
+  const { funds } = input.breakwater;
+  const ofFunds = listing.length > 0 ? [] : await funds?.changes((...query) => eventsOf(input, ...query));
+  const rest = [listing, await policyChanges(input), ofFunds ?? [], scoring, await settingChanges(input)];
   return {
     batches: [...batches, ...rest.flat()],
     voted: batchOf("Change the governor's settings", voted),
-    later,
+    later: [...later, ...(funds === null || listing.length === 0 ? [] : [FUNDS_COME_LATER])],
   };
 }
 

@@ -2,7 +2,7 @@
 import { AbiCoder, MaxUint256, dataSlice, getAddress, keccak256 } from "ethers";
 import type { BaseContract } from "ethers";
 import type { Answers } from "../../../../committee/chain/views.ts";
-import { REASON, findUnapproved, findVaultLimit } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
+import { findUnapproved, findVaultLimit } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
 import type { Read } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
 import { rebalancerAbi } from "../../../../committee/lib/abi.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../../committee/lib/token.ts";
@@ -218,7 +218,7 @@ async function compareEdges(
     const key = `edges.${place}`;
     const differences = !(await contract.stateOf(id)).enabled
       ? [`${key} is not set, or halted`]
-      : (await contract.preview(id)).reason === REASON.eventChanged
+      : !(await contract.hasEvent(id))
         ? [`${key} follows an event that its market no longer has`]
         : differencesOf(edge, await contract.edgeOf(id), key);
 

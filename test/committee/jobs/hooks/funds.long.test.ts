@@ -225,15 +225,16 @@ describe("The nodes' calls of the treasury", () => {
         );
       });
 
-  it("are missed by the health check and on Markets while the oracle has no score for their market", async () => {
+  it("wait quietly for a first score, but are missed without any score once their market's event has changed", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
     const hooks = { treasury: [listEdge(treasury)] };
     const play = await aRoundOf(hooks, treasury.score);
+    expect((await play(CALM, STATUS.unknown)).problems).to.deep.equal([]);
 
-    expect((await play(CALM, STATUS.unknown)).problems.join()).to.contain("its market has no score");
-    expect((await readMarkets(hooks))[0]!.ending).to.contain("Its market has no score");
+    await treasury.scripted.list({ ...treasury.market, horizon: 72 * HOUR });
 
-    expect((await play(CALM)).problems).to.deep.equal([]);
+    expect((await play(CALM, STATUS.unknown)).problems.join()).to.contain("has another event");
+    expect((await readMarkets(hooks))[0]!.ending).to.contain("has another event");
   });
 
   it("go on to the refuge while the funds could not return, and say only that", async () => {

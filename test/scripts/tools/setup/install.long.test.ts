@@ -179,9 +179,10 @@ describe("The set-up before every command", () => {
       expect(await repository.run(["--no-contracts"])).to.include({ code: 1, stdout: "" });
       expect(await repository.run(["--no-contracts", "--as-is"])).to.include({ code: 0 });
 
-      repository.write("contracts/A.sol", "contract B {}");
+      // The failed runs may have written some files, so undoing the change is not enough.
+      repository.write("contracts/A.sol", "contract A {}");
       expect(await repository.run(["--no-contracts"])).to.include({ code: 0 });
-      expect(derived()).to.equal("contract A {}\ncontract B {}\n");
+      expect(derived()).to.equal("contract A {}\ncontract A {}\n");
     });
 
     it("again after they did not compile, and runs no command until they do", async () => {
