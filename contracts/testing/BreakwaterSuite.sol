@@ -33,7 +33,7 @@ contract BreakwaterSuite {
     uint256 private constant EARLIEST_TIME = 100 days;
     uint16 private constant DEGRADED = 1 << 15;
     address private constant NOBODY = address(0);
-    string private constant ARTIFACTS = "node_modules/@breakwater/contracts/testing/artifacts/";
+    string private constant DEFAULT_ARTIFACTS = "node_modules/@breakwater/contracts/testing/artifacts";
 
     IRiskOracle public immutable oracle;
     /// @notice An `ICollateralSteward`. Your adapter's constructor needs its address.
@@ -140,16 +140,21 @@ contract BreakwaterSuite {
         return Skips.check(guardian, "guardian", Skips.GUARDIAN_REASONS, Skips.GUARDIAN_IDLE);
     }
 
-    /// @dev The text of Hardhat's artifact of a contract. Override it if the package is elsewhere, or for your own build.
+    /// @dev The text of Hardhat's artifact of a contract. If the package is elsewhere, as in a workspace, name its folder
+    /// testing/artifacts in the environment variable BREAKWATER_ARTIFACTS. Override this function for your own build.
     function _readArtifact(string memory name) internal view virtual returns (string memory) {
-        try CHEATS.readFile(string.concat(ARTIFACTS, name, ".json")) returns (string memory artifact) {
+        string memory folder = CHEATS.envOr("BREAKWATER_ARTIFACTS", DEFAULT_ARTIFACTS);
+
+        try CHEATS.readFile(string.concat(folder, "/", name, ".json")) returns (string memory artifact) {
             return artifact;
         } catch {
             revert(
                 string.concat(
-                    ARTIFACTS,
+                    folder,
                     " cannot be read: install the npm package, and let tests read that folder. Foundry's key is "
-                    "fs_permissions, and Hardhat's is test.solidity.fsPermissions.readDirectory."
+                    "fs_permissions, and Hardhat's is test.solidity.fsPermissions.readDirectory. "
+                    "If the package is elsewhere, name its folder testing/artifacts in the environment variable "
+                    "BREAKWATER_ARTIFACTS."
                 )
             );
         }

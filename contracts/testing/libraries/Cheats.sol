@@ -14,6 +14,7 @@ interface ICheats {
     function setBlockhash(uint256 number, bytes32 hash) external;
     function recordLogs() external;
     function getRecordedLogs() external returns (Log[] memory);
+    function envOr(string calldata name, string calldata defaultValue) external view returns (string memory);
     function readFile(string calldata path) external view returns (string memory);
     function addr(uint256 key) external pure returns (address);
     function sign(uint256 key, bytes32 digest) external pure returns (uint8 v, bytes32 r, bytes32 s);
