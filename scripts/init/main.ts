@@ -11,10 +11,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { printable } from "../../committee/lib/words.ts";
-import { CONTRACTS_TARBALL, ROOT, listProjectFiles } from "./project.ts";
+import { CONTRACTS_TARBALL, PNPM_FILE, ROOT, listProjectFiles } from "./project.ts";
 
 const OTHER_FILES =
   "Try them with npx hardhat test solidity, because the tests in TypeScript and deploy.js still use our lender.\n";
@@ -74,10 +74,36 @@ function readContractsTarball(): Buffer {
   }
 }
 
-export function main({ folder, foundry }: Options): void {
-  const texts = new Map(listProjectFiles(foundry));
+/** The nearest file of pnpm's settings, in this absolute folder or above it. */
+function findPnpmFile(folder: string): string | undefined {
+  const path = join(folder, PNPM_FILE);
+  if (existsSync(path)) return path;
+
+  return dirname(folder) === folder ? undefined : findPnpmFile(dirname(folder));
+}
+
+/** The files that give way to the user's own, each with the sentence that says so. */
+function listSkipped({ folder, foundry }: Options): ReadonlyMap<string, string> {
+  const skipped = new Map<string, string>();
+
   // A new repository often has one.
-  if (findObstacle(join(folder, "README.md")) !== undefined) texts.delete("README.md");
+  if (findObstacle(join(folder, "README.md")) !== undefined)
+    skipped.set("README.md", "README.md exists already, so ours was not written.\n");
+
+  // A second file would take the project out of its workspace.
+  const pnpmFile = foundry ? undefined : findPnpmFile(resolve(folder));
+  if (pnpmFile !== undefined)
+    skipped.set(
+      PNPM_FILE,
+      `Before pnpm install, put "esbuild: false" under allowBuilds in ${printable(pnpmFile)}, unless esbuild is listed there.\n`,
+    );
+
+  return skipped;
+}
+
+export function main({ folder, foundry }: Options): void {
+  const skipped = listSkipped({ folder, foundry });
+  const texts = new Map([...listProjectFiles(foundry)].filter(([file]) => !skipped.has(file)));
   requireFree(folder, [...texts.keys(), CONTRACTS_TARBALL]);
 
   mkdirSync(folder, { recursive: true });
@@ -99,5 +125,5 @@ export function main({ folder, foundry }: Options): void {
 
 Then put your own lender into contracts/, and adapt contracts/SimpleLenderAdapter.sol and test/SimpleLender.t.sol.
 ${foundry ? "" : OTHER_FILES}If your lender is pinned to another version of Solidity, run npm install --save-dev --save-exact solc@VERSION.
-`);
+${[...skipped.values()].join("")}`);
 }

@@ -17,10 +17,23 @@ const IGNORED = ["node_modules", "artifacts", "cache", "out", "types", ".breakwa
 
 const SECRETS = ["*.key", ".env", "/node*.json"];
 
+/** A project names forge's builds itself: pnpm hides them behind `FORGE`, and refuses that package's install script. */
+const FORGE_PLATFORMS = ["darwin-amd64", "darwin-arm64", "linux-amd64", "linux-arm64", "win32-amd64"];
+
+export const PNPM_FILE = "pnpm-workspace.yaml";
+const PNPM_SETTINGS = `# Hardhat's esbuild works without its install script, but pnpm install fails until that is decided.
+allowBuilds:
+  esbuild: false
+`;
+
 const FOUNDRY_STEPS =
   "3. Run `npm test` again. `forge.cjs` starts the forge and the compiler that npm has installed.";
 const HARDHAT_STEPS = `3. Run \`npx hardhat test solidity\`. The tests in TypeScript and \`deploy.js\` use our lender until you adapt them.
 4. To deploy, \`deploy.js\` needs the package \`breakwater\`, which is not on npm. Build it in a clone with \`npm run pack:all\`, and install its tarball.`;
+
+const FOUNDRY_IN_WORKSPACE =
+  "In a workspace of npm, plain `forge test` does not find the packages, so use `npm test` there.";
+const HARDHAT_IN_WORKSPACE = `pnpm needs \`esbuild: false\` under \`allowBuilds\` in \`${PNPM_FILE}\`. In a workspace, only the root should have that file.`;
 
 const writeReadme = (isFoundry: boolean): string => `# A lender that Breakwater guards
 
@@ -30,6 +43,8 @@ The tests deploy Breakwater's real oracle, steward and guardian. They report a h
 npm install
 npm test
 \`\`\`
+
+The same commands work with pnpm, and in a workspace of npm or pnpm. ${isFoundry ? FOUNDRY_IN_WORKSPACE : HARDHAT_IN_WORKSPACE}
 
 To guard your own lender:
 
@@ -44,17 +59,21 @@ const readExample = (file: string): string => readFileSync(join(EXAMPLE, file), 
 
 function describePackage(isFoundry: boolean): object {
   const example = JSON.parse(readExample("package.json")) as {
+    readonly dependencies: Readonly<Record<string, string>>;
     readonly devDependencies: { readonly solc: string };
   };
-  const { devDependencies } = example;
+  const { dependencies, devDependencies } = example;
+
+  const forgeBuilds = FORGE_PLATFORMS.map(
+    (platform) => [`${FORGE.name}-${platform}`, FORGE.version] as const,
+  );
 
   return {
     ...example,
     scripts: { test: isFoundry ? "node forge.cjs test -vv" : "hardhat test" },
-    dependencies: { "@breakwater/contracts": `file:${CONTRACTS_TARBALL}` },
-    devDependencies: isFoundry
-      ? { [FORGE.name]: FORGE.version, solc: devDependencies.solc }
-      : devDependencies,
+    dependencies: { "@breakwater/contracts": `file:${CONTRACTS_TARBALL}`, ...dependencies },
+    devDependencies: isFoundry ? { solc: devDependencies.solc } : devDependencies,
+    optionalDependencies: isFoundry ? Object.fromEntries(forgeBuilds) : undefined,
   };
 }
 
@@ -66,6 +85,7 @@ export function listProjectFiles(isFoundry: boolean): ReadonlyMap<string, string
     ["package.json", `${JSON.stringify(describePackage(isFoundry), null, 2)}\n`],
     [".gitignore", `${[...IGNORED.map((name) => `/${name}/`), ...SECRETS].join("\n")}\n`],
     ["README.md", writeReadme(isFoundry)],
+    ...(isFoundry ? [] : [[PNPM_FILE, PNPM_SETTINGS] as const]),
     ...copied.map((file) => [file, readExample(file)] as const),
   ]);
 }

@@ -1,23 +1,76 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { writeCommands } from "../../../scripts/tools/pack/commands.ts";
 import { INSTALL } from "../../../scripts/tools/pack/example.ts";
 import { Project } from "../../../scripts/tools/pack/project.ts";
+import type { Files } from "../../../scripts/tools/pack/project.ts";
 import { makeTarball, ROOT } from "../../../scripts/tools/pack/sources.ts";
 
 const LENDER = "contracts/SimpleLender.sol";
+const PNPM = "pnpm@12.31.0";
+
+interface Layout {
+  readonly name: string;
+  readonly manager: "npm" | "pnpm";
+  /** The files of a workspace's root. */
+  readonly root?: Files;
+}
+
+/** Plain npm has tests of its own. */
+const LAYOUTS: readonly Layout[] = [
+  { name: "pnpm", manager: "pnpm" },
+  { name: "npm-workspace", manager: "npm", root: { "package.json": '{ "workspaces": ["packages/*"] }' } },
+  {
+    name: "pnpm-workspace",
+    manager: "pnpm",
+    root: { "pnpm-workspace.yaml": "packages:\n  - packages/*\nallowBuilds:\n  esbuild: false\n" },
+  },
+];
+
+const KINDS = [
+  { kind: "Foundry", options: ["--foundry"], passed: "3 tests passed, 0 failed" },
+  { kind: "Hardhat", options: [], passed: "27 passing (3 solidity, 24 mocha)" },
+] as const;
+
+/** What `init` wrote in release 0.8.0, without the comments. */
+const RELEASED_FOUNDRY_CONFIG = `[profile.default]
+extends = "node_modules/@breakwater/contracts/foundry.toml"
+src = "contracts"
+`;
+const RELEASED_HARDHAT_CONFIG = `import { createRequire } from "node:module";
+import toolbox from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
+import { defineConfig } from "hardhat/config";
+
+const require = createRequire(import.meta.url);
+const path = require.resolve("solc/soljson.js");
+const { version } = require("solc/package.json") as { readonly version: string };
+
+export default defineConfig({
+  plugins: [toolbox],
+  solidity: { compilers: [{ version, path, settings: { optimizer: { enabled: true, runs: 200 } } }] },
+  test: {
+    solidity: { fsPermissions: { readDirectory: ["node_modules/@breakwater/contracts/testing/artifacts"] } },
+  },
+});
+`;
 
 describe("The projects of init, outside the repository", function () {
   this.timeout(1_800_000);
   const folder = mkdtempSync(join(tmpdir(), "breakwater-init-"));
+  const programs = { npm: "npm", pnpm: join(folder, "tools/node_modules/.bin/pnpm") };
+  let tools: Project;
 
-  function install(name: string): Project {
-    const project = new Project(folder, name, {
+  function open(name: string): Project {
+    return new Project(folder, name, {
       "package.json": readFileSync(join(folder, name, "package.json"), "utf8"),
     });
+  }
+
+  function install(name: string): Project {
+    const project = open(name);
     project.run("Install", "npm", ...INSTALL);
 
     return project;
@@ -28,34 +81,41 @@ describe("The projects of init, outside the repository", function () {
     project.run("Install the compiler", "npm", ...INSTALL, `solc@${version}`);
   }
 
+  before(async () => {
+    const tarball = makeTarball(await writeCommands(".breakwater/pack/init"), folder);
+
+    tools = new Project(folder, "tools", {});
+    tools.run("Install", "npm", ...INSTALL, tarball, PNPM);
+  });
+
   after(() => {
     rmSync(folder, { recursive: true });
   });
 
-  it("passes under Foundry from a clone, also with a lender that is pinned to Solidity 0.8.20", () => {
+  it("passes under Foundry from a clone, also with the settings of 0.8.0 and a lender that is pinned to Solidity 0.8.20", () => {
     execFileSync(process.execPath, [join(ROOT, "scripts/pack/bin.js"), "init", "forge", "--foundry"], {
       cwd: folder,
     });
     const project = install("forge");
     expect(project.run("Test", "npm", "test")).to.contain("3 tests passed, 0 failed");
 
+    // Without --use, forge would download a compiler.
+    const plainForge = ["forge", "test", "--use", join(folder, "forge/solc.cjs")] as const;
+    expect(project.run("Test without forge.cjs", ...plainForge)).to.contain("3 tests passed, 0 failed");
+
+    project.write({ "foundry.toml": RELEASED_FOUNDRY_CONFIG });
+    expect(project.run("Test as in 0.8.0", ...plainForge)).to.contain("3 tests passed, 0 failed");
+
     pinCompiler(project, "0.8.20");
     expect(project.run("Test", "npm", "test"))
       .to.contain("Solc 0.8.20")
       .and.contain("3 tests passed, 0 failed");
 
-    project.write({ "foundry.toml": `${project.read("foundry.toml")}evm_version = "shanghai"\n` });
+    project.write({ "foundry.toml": `${RELEASED_FOUNDRY_CONFIG}evm_version = "shanghai"\n` });
     expect(project.run("Test", "bash", "-c", "! npm test")).to.contain("needs the EVM version Cancun");
   });
 
-  it("passes under Hardhat from the package, also with a lender that is pinned to Solidity 0.8.26", async () => {
-    const tools = new Project(folder, "tools", {});
-    tools.run(
-      "Install",
-      "npm",
-      ...INSTALL,
-      makeTarball(await writeCommands(".breakwater/pack/init"), folder),
-    );
+  it("passes under Hardhat from the package, also with the settings of 0.8.0 and a lender that is pinned to Solidity 0.8.26", () => {
     tools.run("Write the project", "breakwater", "init", "../hardhat");
 
     const project = install("hardhat");
@@ -68,11 +128,43 @@ describe("The projects of init, outside the repository", function () {
       .to.contain("solc 0.8.26")
       .and.contain("27 passing");
 
-    project.write({
-      "hardhat.config.ts": project.read("hardhat.config.ts").replace("testing/artifacts", "abi"),
-    });
+    project.write({ "hardhat.config.ts": RELEASED_HARDHAT_CONFIG });
+    expect(project.run("Test as in 0.8.0", "hardhat", "test", "solidity")).to.contain("3 passing");
+
+    project.write({ "hardhat.config.ts": RELEASED_HARDHAT_CONFIG.replace("testing/artifacts", "abi") });
     expect(project.run("Test", "bash", "-c", "! hardhat test solidity")).to.contain(
       "let tests read that folder",
     );
   });
+
+  it("gives way to the user's README.md and to the settings of a workspace of pnpm, and says so", () => {
+    const root = new Project(folder, "taken", { "pnpm-workspace.yaml": "", "market/README.md": "mine" });
+
+    expect(tools.run("Write the project", "breakwater", "init", "../taken/market"))
+      .to.contain("README.md exists already, so ours was not written.")
+      .and.match(/put "esbuild: false" under allowBuilds in .*taken\/pnpm-workspace\.yaml/);
+    expect(root.read("market/README.md")).to.equal("mine");
+    expect(existsSync(join(folder, "taken/market/pnpm-workspace.yaml"))).to.equal(false);
+  });
+
+  for (const { name, manager, root } of LAYOUTS) {
+    for (const { kind, options, passed } of KINDS) {
+      it(`passes under ${kind} in the layout ${name}`, () => {
+        const top = `${kind}-${name}`;
+        const place = root === undefined ? top : `${top}/packages/market`;
+        const workspace = root === undefined ? undefined : new Project(folder, top, root);
+
+        tools.run("Write the project", "breakwater", "init", `../${place}`, ...options);
+
+        const project = open(place);
+        (workspace ?? project).run(
+          "Install",
+          programs[manager],
+          ...(manager === "npm" ? INSTALL : ["install"]),
+        );
+
+        expect(project.run("Test", programs[manager], "test")).to.contain(passed);
+      });
+    }
+  }
 });
