@@ -137,7 +137,8 @@ describe("docs/fork.md, on a geth with Sepolia's id", function () {
   });
 
   it("deploys the changed contracts, and check sees the new key", async () => {
-    expect(await run(deployCommands)).to.match(/Everything is live as it was reviewed[^]*exit 0\n$/);
+    const said = await run(deployCommands);
+    expect(said, said).to.match(/Everything is live as it was reviewed[^]*exit 0\n$/);
 
     const key = '"maxSpreadToLoosenBps"';
     edit("deployments/parameters/sepolia.json", key, `"maxSpreadToTightenBps": 700, ${key}`);

@@ -73,9 +73,12 @@ export async function createTestMarket(args: Options, parameters: DeploymentPara
   planPrices(plan, assets.feeds, now);
   planTokens(plan, parameters, assets.tokens, wallet.address);
   const market = planAaveMarket(plan, { id: args.name, ...assets, parameters }, wallet.address);
-  const handOver = handOverSteps(market, { deployer: wallet.address, timelock: getAddress(args.owner) });
+  // A handover ends the payer's rights, so there is none if the payer is the owner.
+  const roles = { deployer: wallet.address, timelock: getAddress(args.owner) };
+  const handOver = roles.timelock === roles.deployer ? [] : handOverSteps(market, roles);
   // The last of these ends rights that the steps before it need: where it is done, all are.
-  if ((await openSteps(handOver.slice(-1))).length > 0) await carryOut([...plan.steps, ...handOver], sender);
+  if (handOver.length === 0 || (await openSteps(handOver.slice(-1))).length > 0)
+    await carryOut([...plan.steps, ...handOver], sender);
   const owner = await market.provider.getACLAdmin();
   await carryOut(await provideMulticall(provider), sender);
   if (canFund) for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);
