@@ -10,7 +10,7 @@ const forge = require.resolve(`@foundry-rs/forge-${process.platform}-${arch}/bin
 const args = [...process.argv.slice(2), "--use", require.resolve("./solc.cjs")];
 
 for (const name of Object.keys(dependencies)) {
-  const places = require.resolve.paths(name).map((modules) => join(modules, name));
+  const places = (require.resolve.paths(name) ?? []).map((modules) => join(modules, name));
   const place = places.find(existsSync);
   // Forge finds the project's own node_modules by itself.
   if (place === undefined || place === places[0]) continue;

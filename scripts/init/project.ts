@@ -24,6 +24,8 @@ export const PNPM_FILE = "pnpm-workspace.yaml";
 const PNPM_SETTINGS = `# Hardhat's esbuild works without its install script, but pnpm install fails until that is decided.
 allowBuilds:
   esbuild: false
+# pnpm 9 refuses this file without this key.
+packages: ["."]
 `;
 
 const FOUNDRY_STEPS =

@@ -152,17 +152,19 @@ describe("npx breakwater deploy with incentives and a treasury", function () {
   });
 
   it("sets an edge and its gates anew after their market's event has changed, before there is a score", async () => {
-    const gates = readRecord().incentives!;
-    trial.edit((file) => (file.oracle.horizon = 3 * DAY));
+    for (const horizon of [3 * DAY, DAY]) {
+      const gates = readRecord().incentives!;
+      trial.edit((file) => (file.oracle.horizon = horizon));
 
-    expect(await carryOut()).to.contain("stops once its market is changed");
-    expect(await trial.check().then(() => "", String))
-      .to.contain("edges.0 follows an event that its market no longer has")
-      .and.to.contain("switch its rewards");
+      expect(await carryOut()).to.contain("stops once its market is changed");
+      expect(await trial.check().then(() => "", String))
+        .to.contain("edges.0 follows an event that its market no longer has")
+        .and.to.contain("switch its rewards");
 
-    await carryOut();
-    expect(await trial.check()).to.match(GREEN);
-    expect(gates).to.not.include(await funds.manager.getEmissionAdmin(funds.reward));
+      await carryOut();
+      expect(await trial.check()).to.match(GREEN);
+      expect(gates).to.not.include(await funds.manager.getEmissionAdmin(funds.reward));
+    }
   });
 
   it("is not green with a refuge that takes no deposit", async () => {

@@ -14,6 +14,7 @@ import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimelineReader.ts";
 import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
+import { aReviewer } from "../scripts/proposals/aReviewer.ts";
 import { pinHead, readAlertsLifting, sendLines } from "./owner.ts";
 import type { PoolWithALoan } from "../fixtures/adapters/compoundV2World.ts";
 import { describeRows } from "./suite.ts";
@@ -128,6 +129,38 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
       expect(await read(), term).to.deep.equal(terms);
     }
   });
+
+  // A vault's DAO cannot change the ratios of Morpho's markets.
+  if (!isVault)
+    it("warns of a cut that makes a loan liquidatable, and not of a raise", async () => {
+      const guarded = await openRow();
+      const { connection, pool, markets } = guarded;
+      const { protocol, address } = await open(guarded);
+      const place = { pool: address, asset: markets[0]!.subject };
+      const { threshold, ltv } = await protocol.changes!.readTerms(place, await pin(guarded));
+
+      const borrower = await connection.ethers.provider.getSigner(10);
+      await pool.collaterals[0].supply(borrower, 100_000);
+      await pool.collaterals[0].borrow(borrower, 60_000);
+      const reviewer = await aReviewer(connection, lowerHex(await pool.owner.getAddress()));
+
+      // Where a protocol has one ratio only, its LTV is also its threshold.
+      const terms: readonly Term[] = threshold === undefined ? ["ltv"] : ["ltv", "threshold"];
+      const readCautions = async (lines: readonly string[]): Promise<string> => {
+        const { actions } = await plan(guarded, lines);
+        const calls = actions.map(({ target, calldata }) => ({ target, data: calldata! }));
+        const { reverts, cautions } = await reviewer.reviewDraft(calls, "Change a ratio");
+
+        expect(reverts).to.equal(false);
+        return cautions.join();
+      };
+
+      const cut = terms.map((term, index) => writeTerm(place.asset, term, String(40 + 5 * index)));
+      expect(await readCautions(cut)).to.contain("liquidatable at once");
+
+      const raise = writeTerm(place.asset, terms.at(-1)!, String((threshold ?? ltv!) / 100 + 1));
+      expect(await readCautions([raise])).to.equal("");
+    });
 
   it('gets every setting back with "Propose to reopen"', async () => {
     const guarded = await openRow();

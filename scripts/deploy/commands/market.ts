@@ -76,9 +76,9 @@ export async function createTestMarket(args: Options, parameters: DeploymentPara
   // A handover ends the payer's rights, so there is none if the payer is the owner.
   const roles = { deployer: wallet.address, timelock: getAddress(args.owner) };
   const handOver = roles.timelock === roles.deployer ? [] : handOverSteps(market, roles);
-  // The last of these ends rights that the steps before it need: where it is done, all are.
-  if (handOver.length === 0 || (await openSteps(handOver.slice(-1))).length > 0)
-    await carryOut([...plan.steps, ...handOver], sender);
+  const steps = [...plan.steps, ...handOver];
+  // Where the last step is done, all are. The owner may have changed the market since, so no other is looked at.
+  if ((await openSteps(steps.slice(-1))).length > 0) await carryOut(steps, sender);
   const owner = await market.provider.getACLAdmin();
   await carryOut(await provideMulticall(provider), sender);
   if (canFund) for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);

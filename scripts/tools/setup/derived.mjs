@@ -7,7 +7,8 @@ import { hashFiles, listFilesBelow } from "./files.mjs";
 /** The hash of the sources that the derived files come from. It is committed, so a new clone compiles nothing to know it. */
 const RECORD = inRoot("scripts", "tools", "generate", "sources.sha256");
 
-const hashSources = () => `${hashFiles(listFilesBelow("contracts", ".sol"))}\n`;
+/** Some derived files hold bytecode, which also depends on the compiler's settings. */
+const hashSources = () => `${hashFiles(["hardhat.config.ts", ...listFilesBelow("contracts", ".sol")])}\n`;
 
 export const isDerivedStale = () => existsSync(RECORD) && readFileSync(RECORD, "utf8") !== hashSources();
 
@@ -28,7 +29,9 @@ export async function recordDerived(write) {
 export function refreshDerived(node) {
   if (!isDerivedStale()) return;
 
-  say("The contracts have changed, so the files that are derived from them are written again.");
+  say(
+    "A contract or hardhat.config.ts has changed, so the files that are derived from them are written again.",
+  );
   const args = ["--disable-warning=ExperimentalWarning", inRoot("scripts", "tools", "generate.ts")];
   const { status } = spawnSync(node, args, {
     cwd: ROOT,

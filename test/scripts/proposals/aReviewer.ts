@@ -16,9 +16,9 @@ import type { Action } from "../../fixtures/deployGovernance.ts";
 
 export const addressOf = ({ target }: BaseContract): Hex => lowerHex(target as string);
 
-/** What `review --governor` does, at the newest block. */
-export async function aReviewer({ ethers, provider }: NetworkConnection, itsGovernor: BaseContract) {
-  const governor = addressOf(itsGovernor);
+/** What `review --governor` does at the newest block, or `review --safe` for an account's address. */
+export async function aReviewer({ ethers, provider }: NetworkConnection, sender: BaseContract | Hex) {
+  const governor = typeof sender === "string" ? sender : addressOf(sender);
   const multicall = addressOf(await ethers.deployContract("Multicall3"));
 
   async function open(tamper?: Tamper) {
@@ -29,7 +29,15 @@ export async function aReviewer({ ethers, provider }: NetworkConnection, itsGove
     };
 
     const cache = mkdtempSync(join(tmpdir(), "breakwater-reviewer-"));
-    const options = { governor, treasury: [], token: [], loans: false, json: false, cache, multicall };
+    const options = {
+      governor: typeof sender === "string" ? undefined : governor,
+      treasury: [],
+      token: [],
+      loans: false,
+      json: false,
+      cache,
+      multicall,
+    };
     const reviewer = await openReviewer({ chainId: 31_337, rpc, signal: NEVER, pin }, governor, {
       ...options,
       sourcify: undefined,
@@ -50,7 +58,7 @@ export async function aReviewer({ ethers, provider }: NetworkConnection, itsGove
       const { reviewer, dao } = await open(tamper);
       return reviewer.reviewProposal(dao.history.proposals.at(-1)!, dao);
     },
-    reviewDraft: async (calls: readonly Action[], description: string): Promise<Review> => {
+    reviewDraft: async (calls: readonly Action[], description: string) => {
       const { reviewer, dao } = await open();
       const plain = { signature: null, encoding: "selector", delegatecall: false } as const;
       const actions = calls.map(({ target, data, value = 0n }) => ({

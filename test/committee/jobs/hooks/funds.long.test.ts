@@ -94,6 +94,18 @@ describe("The nodes' calls of an incentive gate", () => {
     expect((await play(CALM)).acts).to.deep.equal([]);
   });
 
+  it("are shown on Markets with the score that stopped the rewards", async () => {
+    const { gate, score } = await deployAaveIncentives(connection);
+    const hooks = { incentives: [addressOf(gate)] };
+    const play = await aRoundOf(hooks, score);
+
+    await play(HIGH);
+
+    const { title, cause } = (await readMarkets(hooks))[0]!;
+    expect(title).to.match(/ are suspended$/);
+    expect(`${cause?.action} ${cause?.reason}`).to.match(/^Suspended the rewards .* was 60\.0\s%\.$/);
+  });
+
   it("count a calm round that begins the row anew", async () => {
     const { gate, score, emitted } = await deployAaveIncentives(connection);
     const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
@@ -235,6 +247,18 @@ describe("The nodes' calls of the treasury", () => {
 
     expect((await play(CALM, STATUS.unknown)).problems.join()).to.contain("has another event");
     expect((await readMarkets(hooks))[0]!.ending).to.contain("has another event");
+  });
+
+  it("are shown on Markets with the move that brought the funds to the refuge", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    const hooks = { treasury: [listEdge(treasury)] };
+    const play = await aRoundOf(hooks, treasury.score);
+
+    for (const bps of [HIGH, HIGH]) await play(bps);
+
+    const { cause } = (await readMarkets(hooks))[0]!;
+    expect(cause?.action).to.match(/^Moved 400\s.* to the refuge /);
+    expect(cause?.reason).to.contain("at or above its limit");
   });
 
   it("go on to the refuge while the funds could not return, and say only that", async () => {

@@ -1,9 +1,11 @@
 import { rmSync } from "node:fs";
 import { expect } from "chai";
+import { computeAddress } from "ethers";
 import { network } from "hardhat";
 import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
 import type { RpcServer } from "../../../../scripts/local-chain/rpc.ts";
-import { FILE, KEYS, aTrial } from "../../../fixtures/aTrial.ts";
+import { FILE, KEYS, SIGNERS, aTrial } from "../../../fixtures/aTrial.ts";
+import { GREEN } from "../../../fixtures/anExample.ts";
 
 const SEPOLIA = 11_155_111;
 
@@ -56,5 +58,15 @@ describe("npx breakwater deploy and check with --network", function () {
 
     expect(await run("deploy", "--network", "sepolia", "--send")).to.contain("proposal");
     expect(await run("check", "--network", "sepolia")).to.contain("ok    code of RiskOracle");
+  });
+
+  it("need no vote on a test market that the deployer has made for itself", async () => {
+    const owner = ["--owner", computeAddress(KEYS.deployer), "--signers", SIGNERS.join(",")];
+    const words = ["--network", "sepolia", "--parameters", "deployments/parameters/own.json"];
+
+    await trial.command("market", "--network", "sepolia", "--name", "own", ...owner);
+    await trial.command("deploy", ...words, "--send");
+
+    expect(await trial.command("check", ...words)).to.match(GREEN);
   });
 });

@@ -182,7 +182,11 @@ describe("The set-up before every command", () => {
       // The failed runs may have written some files, so undoing the change is not enough.
       repository.write("contracts/A.sol", "contract A {}");
       expect(await repository.run(["--no-contracts"])).to.include({ code: 0 });
-      expect(derived()).to.equal("contract A {}\ncontract A {}\n");
+      expect(derived()).to.equal("contract A {}\n".repeat(2));
+
+      repository.write("hardhat.config.ts", "// other settings");
+      await repository.run(["--no-contracts"]);
+      expect(derived()).to.equal("contract A {}\n".repeat(3));
     });
 
     it("again after they did not compile, and runs no command until they do", async () => {
