@@ -10,7 +10,8 @@ const ROOT = join(import.meta.dirname, "../..");
 const command = defineCommand({
   call: "npm run generate --",
   about: `Writes what follows from the contracts: the node's ABIs, the code that it carries, TypeChain's types, and the released
-code that has changed since. Compiling a changed contract does this too, so you need it only after you change a generator.`,
+code that has changed since. Every command does this first if contracts/ or hardhat.config.ts has changed. Run it
+yourself after you change a generator, a mock or a package.`,
   options: {},
   example: "",
   read: () => null,

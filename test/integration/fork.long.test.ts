@@ -87,7 +87,9 @@ describe("docs/fork.md, on a geth with Sepolia's id", function () {
       1_000,
     );
     stops.push(
-      () => clearInterval(miner),
+      () => {
+        clearInterval(miner);
+      },
       () => explorer.kill(),
       geth.close,
     );

@@ -156,7 +156,11 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
       };
 
       const cut = terms.map((term, index) => writeTerm(place.asset, term, String(40 + 5 * index)));
-      expect(await readCautions(cut)).to.contain("liquidatable at once");
+      expect(await readCautions(cut)).to.match(
+        name === "aave"
+          ? /a loan with USD\s60,000 of debt liquidatable at once/
+          : /to 4[05]\.0\s%\. A loan with a health below [12]\.\d\d .* were not counted/,
+      );
 
       const raise = writeTerm(place.asset, terms.at(-1)!, String((threshold ?? ltv!) / 100 + 1));
       expect(await readCautions([raise])).to.equal("");
