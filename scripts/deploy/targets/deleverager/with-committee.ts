@@ -16,7 +16,9 @@ type Input = Pick<MarketInput, "market" | "parameters" | "brake"> & {
 
 const NO_POLICY = deleveragerPolicy(ZeroHash, { calmBps: 0, alarmBps: 0 });
 const POLICY_GAS = 90_000;
-const EVENTS = deleveragerPolicyAbi.fragments.map((event) => event.format());
+const EVENTS = ["PolicySet", "AssetDisabled"].map(
+  (name) => deleveragerPolicyAbi.getEvent(name)?.format() ?? "",
+);
 
 /**
  * Plans the `Deleverager`, with a policy for each reserve in `parameters.deleverager`; null without that section.
