@@ -126,14 +126,23 @@ describeRows("A freeze stops the loss", (open, name) => {
     expect(Math.round(lossUsd)).to.be.closeTo(sharedLoss?.usd ?? 0, LEAST_USD);
   });
 
+  async function measureOtherAttack(rung: bigint): Promise<number> {
+    const { connection, pool, order } = await open();
+    const attack = await pool.prepareOtherAttack!(await connection.ethers.provider.getSigner(10));
+
+    await pool.collaterals[0].setPrice(3 * pool.collaterals[0].usd);
+    await order(rung);
+
+    return Math.round(await attack());
+  }
+
   if (otherLeak !== undefined || name === "comet")
     it(`loses USD ${otherLeak?.usd ?? 0} to the protocol's own kind of attack`, async () => {
-      const { connection, pool, order } = await open();
-      const attack = await pool.prepareOtherAttack!(await connection.ethers.provider.getSigner(10));
+      expect(await measureOtherAttack(RUNG.freeze)).to.be.closeTo(otherLeak?.usd ?? 0, LEAST_USD);
+    });
 
-      await pool.collaterals[0].setPrice(3 * pool.collaterals[0].usd);
-      await order(RUNG.freeze);
-
-      expect(Math.round(await attack())).to.be.closeTo(otherLeak?.usd ?? 0, LEAST_USD);
+  if (otherLeak?.isStoppedByPause)
+    it("loses nothing to that attack during a pause", async () => {
+      expect(await measureOtherAttack(RUNG.pause)).to.equal(0);
     });
 });

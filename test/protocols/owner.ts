@@ -1,6 +1,9 @@
 // The pool's owner, who makes exactly the calls that a node prints, and fills in their words in capitals.
 import { AbiCoder, FunctionFragment, Interface } from "ethers";
-import type { PinnedReader } from "../../committee/chain/chain-reader.ts";
+import type { PinnedRpc } from "../../committee/chain/rpc.ts";
+import { callsFor } from "../../committee/drafts/calls.ts";
+import { openPool } from "../../committee/drafts/pool-calls.ts";
+import { parseWishes } from "../../committee/drafts/wishes.ts";
 import { readListings } from "../../committee/jobs/tripwires/listings.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { NEVER } from "../committee/jobs/tripwires/aWatchedPool.ts";
@@ -17,7 +20,7 @@ export const CALL = /(\w+)\((.*)\)/;
 const BLANK = /\b[A-Z][A-Z_]+\b/g;
 const VAULT = new Interface(["function submit(bytes data)"]);
 
-export async function pinHead({ connection, multicall }: GuardedPool): Promise<PinnedReader> {
+export async function pinHead({ connection, multicall }: GuardedPool): Promise<PinnedRpc> {
   const reader = hardhatRpc(connection.provider);
 
   return { reader, multicall, blockHash: (await reader.head(NEVER)).hash, signal: NEVER };
@@ -108,3 +111,29 @@ export const sendLines = async (
   place: number,
   lines: readonly string[],
 ): Promise<void> => (await prepareLines(guarded, place, lines))();
+
+export const openReader = async (guarded: GuardedPool) =>
+  openPool(
+    lowerHex(guarded.pool.address),
+    guarded.markets.map(({ subject }) => subject),
+    await pinHead(guarded),
+  );
+
+/** The calls that `propose` and the form make of these lines. */
+export async function plan(guarded: GuardedPool, lines: readonly string[]) {
+  const { pool, markets } = guarded;
+  const { wishes } = parseWishes(lines.join("\n"), (number) => `Line ${number}`, "The text");
+  const { configurator } = pool.world as { readonly configurator?: { readonly target: string } };
+  return callsFor(wishes, lowerHex(pool.address), undefined, await pinHead(guarded), {
+    assets: markets.map(({ subject }) => subject),
+    configurators: configurator === undefined ? [] : [lowerHex(configurator.target)],
+  });
+}
+
+export async function enact(guarded: GuardedPool, lines: readonly string[]) {
+  const planned = await plan(guarded, lines);
+
+  for (const { target, calldata } of planned.actions)
+    await guarded.pool.owner.sendTransaction({ to: target, data: calldata });
+  return planned;
+}

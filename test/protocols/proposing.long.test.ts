@@ -1,11 +1,7 @@
 import { expect } from "chai";
 import { Contract, Interface } from "ethers";
-import type { PinnedRpc } from "../../committee/chain/rpc.ts";
 import { listReopened, readStops } from "../../committee/page/propose/reopened.ts";
-import { callsFor } from "../../committee/drafts/calls.ts";
 import { chooseReopening, isCap, writeTerm } from "../../committee/drafts/lines.ts";
-import { openPool } from "../../committee/drafts/pool-calls.ts";
-import { parseWishes } from "../../committee/drafts/wishes.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { SuggestedProposal } from "../../committee/page/timeline/types.ts";
 import type { Term } from "../../committee/pool/changes.ts";
@@ -15,45 +11,17 @@ import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimeli
 import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { aReviewer } from "../scripts/proposals/aReviewer.ts";
-import { pinHead, readAlertsLifting, sendLines } from "./owner.ts";
+import { enact, openReader, pinHead, plan, readAlertsLifting, sendLines } from "./owner.ts";
 import type { PoolWithALoan } from "../fixtures/adapters/compoundV2World.ts";
 import { describeRows } from "./suite.ts";
 import type { GuardedPool } from "./suite.ts";
 
 const SUBMIT = new Interface(["function submit(bytes data)"]);
 
-const pin = async (guarded: GuardedPool): Promise<PinnedRpc> => (await pinHead(guarded)) as PinnedRpc;
-
-const open = async (guarded: GuardedPool) =>
-  openPool(
-    lowerHex(guarded.pool.address),
-    guarded.markets.map(({ subject }) => subject),
-    await pin(guarded),
-  );
-
-/** The calls that `propose` and the form make of these lines. */
-async function plan(guarded: GuardedPool, lines: readonly string[]) {
-  const { pool, markets } = guarded;
-  const { wishes } = parseWishes(lines.join("\n"), (number) => `Line ${number}`, "The text");
-  const { configurator } = pool.world as { readonly configurator?: { readonly target: string } };
-  return callsFor(wishes, lowerHex(pool.address), undefined, await pin(guarded), {
-    assets: markets.map(({ subject }) => subject),
-    configurators: configurator === undefined ? [] : [lowerHex(configurator.target)],
-  });
-}
-
-async function enact(guarded: GuardedPool, lines: readonly string[]) {
-  const planned = await plan(guarded, lines);
-
-  for (const { target, calldata } of planned.actions)
-    await guarded.pool.owner.sendTransaction({ to: target, data: calldata });
-  return planned;
-}
-
 /** Resolves with what gives the proposal behind the button "Propose to reopen" of a collateral; undefined without one. */
 async function followTimeline(guarded: GuardedPool) {
   const { connection, pool, markets, guardian } = guarded;
-  const { protocol, address } = await open(guarded);
+  const { protocol, address } = await openReader(guarded);
   const [config] = aPoolConfig(
     pool.address,
     PROTOCOL_NAMES.find((name) => PROTOCOLS[name] === protocol),
@@ -94,7 +62,7 @@ async function listStops(guarded: GuardedPool) {
   );
   const pools = aPoolConfig(guarded.pool.address).map((config) => ({ ...config, assets, gasUsd: 0 }));
 
-  return readStops({ config: { chain: { chainId: 1, multicall: "0x" }, pools } }, await pin(guarded));
+  return readStops({ config: { chain: { chainId: 1, multicall: "0x" }, pools } }, await pinHead(guarded));
 }
 
 async function pauseComet({ pool }: GuardedPool, ...flags: readonly boolean[]): Promise<void> {
@@ -110,9 +78,9 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
 
   it("changes every term that the form offers, and no other", async () => {
     const guarded = await openRow();
-    const { protocol, address } = await open(guarded);
+    const { protocol, address } = await openReader(guarded);
     const place = { pool: address, asset: guarded.markets[1]!.subject };
-    const read = async () => protocol.changes!.readTerms(place, await pin(guarded));
+    const read = async () => protocol.changes!.readTerms(place, await pinHead(guarded));
 
     let terms = await read();
     expect(Object.keys(terms)).to.not.deep.equal([]);
@@ -135,9 +103,9 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
     it("warns of a cut that makes a loan liquidatable, and not of a raise", async () => {
       const guarded = await openRow();
       const { connection, pool, markets } = guarded;
-      const { protocol, address } = await open(guarded);
+      const { protocol, address } = await openReader(guarded);
       const place = { pool: address, asset: markets[0]!.subject };
-      const { threshold, ltv } = await protocol.changes!.readTerms(place, await pin(guarded));
+      const { threshold, ltv } = await protocol.changes!.readTerms(place, await pinHead(guarded));
 
       const borrower = await connection.ethers.provider.getSigner(10);
       await pool.collaterals[0].supply(borrower, 100_000);
@@ -186,7 +154,7 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
   it("knows by its calls that each line of a reopening concerns the frozen asset", async () => {
     const guarded = await openRow();
     const suggest = await followTimeline(guarded);
-    const { address } = await open(guarded);
+    const { address } = await openReader(guarded);
     await guarded.order(RUNG.freeze);
     const { lines } = (await suggest(0))!;
 
@@ -242,13 +210,13 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
     ] as const)
       it(`leaves every other stop with the line "${line}"`, async () => {
         const guarded = await openRow();
-        const { protocol, address } = await open(guarded);
+        const { protocol, address } = await openReader(guarded);
         await pauseComet(guarded, false, false, false, true, true);
         await guarded.order(RUNG.freeze);
 
         const { warnings } = await enact(guarded, [line]);
 
-        const switches = await protocol.controls!.readSwitches(address, await pin(guarded), []);
+        const switches = await protocol.controls!.readSwitches(address, await pinHead(guarded), []);
         expect(switches.map(({ setting }) => setting)).to.deep.equal(left);
         expect(warnings.join()).to.contain("sets the others as they are now");
       });

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { callHooks } from "../../committee/jobs/hooks/call-hooks.ts";
 import { readListings } from "../../committee/jobs/tripwires/listings.ts";
@@ -9,11 +8,10 @@ import { policyOn } from "../fixtures/adapters/hooks.ts";
 import { STATUS, aScore } from "../fixtures/aScore.ts";
 import { aHookCallerOn } from "../fixtures/committee/aHookCaller.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
-import { CALL, pinHead, readAlertsLifting, sendLines } from "./owner.ts";
+import { pinHead, readAlertsLifting, sendLines } from "./owner.ts";
+import { LIFTINGS } from "./runbook.ts";
 import { MENDED_ROWS, describeRows, openReleasedRow } from "./suite.ts";
 import type { GuardedPool } from "./suite.ts";
-
-const RUNBOOK = readFileSync("docs/runbook.md", "utf8");
 
 /** What the tab Markets offers under "The calls that end it". Null where the reader knows no switches. */
 async function readAppsLines(guarded: GuardedPool): Promise<string[] | null> {
@@ -73,7 +71,7 @@ async function addSteward({
 }
 
 describeRows("The owner can undo every rung", (open, name) => {
-  it("gets every setting back with the calls of the app, each of which the runbook names", async () => {
+  it("gets every setting back with the calls of the app", async () => {
     for (const rung of (await open()).rungs) {
       const guarded = await open();
       const before = await guarded.pool.readSettings();
@@ -87,14 +85,22 @@ describeRows("The owner can undo every rung", (open, name) => {
 
       expect(await guarded.pool.readSettings(), `after rung ${rung}`).to.deep.equal(before);
       expect(await readAppsLines(guarded)).to.deep.equal(usual);
-
-      const functions = lines?.flatMap((line) => CALL.exec(line)?.[1] ?? []) ?? [];
-      expect(
-        functions.filter((one) => !RUNBOOK.includes(`\`${one}`)),
-        "missing in the runbook",
-      ).to.deep.equal([]);
     }
   });
+
+  if (name !== "basic")
+    it("gets every setting back by following the runbook", async () => {
+      for (const rung of (await open()).rungs) {
+        const guarded = await open();
+        const before = await guarded.pool.readSettings();
+
+        await guarded.order(rung);
+        const logs = await guarded.connection.ethers.provider.getLogs({ fromBlock: "latest" });
+        await LIFTINGS[name](guarded, rung, logs);
+
+        expect(await guarded.pool.readSettings(), `after rung ${rung}`).to.deep.equal(before);
+      }
+    });
 
   it("gets every setting back with the calls that an alert named before the freeze", async () => {
     const guarded = await open();

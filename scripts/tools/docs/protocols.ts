@@ -7,14 +7,15 @@ export const PROTOCOLS_BEGIN = "<!-- generated from test/protocols/promises.json
 interface Leak {
   readonly how: string;
   readonly usd: number;
+  readonly isStoppedByPause?: boolean;
 }
 
 export interface Promises {
   readonly title: string;
   /** What a freeze does. */
   readonly freeze: string;
-  /** What a borrower can still take, because the protocol has no switch against it. */
-  readonly leak: (Leak & { readonly isStoppedByPause: boolean }) | null;
+  /** What a borrower can still take, because the protocol has no switch against it that spares the other users. */
+  readonly leak: Leak | null;
   readonly otherLeak?: Leak;
   /** What the pool loses through the loans of honest borrowers, to somebody who has no loan. */
   readonly sharedLoss?: Leak;

@@ -82,10 +82,10 @@ export const openComet =
 
         return async () => {
           await wbtc.setPrice(0.9 * wbtc.usd);
-          await wbtc.liquidate(account);
+          await succeeds(wbtc.liquidate(account));
 
           const creditUsd = Math.floor(Number(await comet.baseOf(account)) / 1e6);
-          return (await succeeds(wbtc.borrow(account, creditUsd))) ? creditUsd : 0;
+          return creditUsd > 0 && (await succeeds(wbtc.borrow(account, creditUsd))) ? creditUsd : 0;
         };
       },
       governed: [comet],
