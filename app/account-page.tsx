@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { DaoState, DaosState } from "../committee/page/propose/types.ts";
+import { VOTES_NOW } from "../committee/proposals/chain/governors/getters.ts";
 import type { VoteState } from "../committee/page/types.ts";
 import { Delegation } from "./delegation.tsx";
 import { useRoute } from "./feeds.ts";
@@ -7,7 +8,7 @@ import type { Shown } from "./feeds.ts";
 import { votes } from "./format.ts";
 import { useOwnVote } from "./own-vote.ts";
 import { WalletChoice } from "./sending.tsx";
-import { ask, chainName, chainOf } from "./wallet.ts";
+import { ask, askAny, chainName, chainOf } from "./wallet.ts";
 import type { Provider } from "./wallet.ts";
 import { connectWallet, useWallet } from "./wallets.ts";
 
@@ -56,9 +57,7 @@ async function describePower(
   if ((await chainOf(wallet)) !== chainId)
     return `Your wallet is not on ${chainName(chainId)}, so your votes cannot be read.`;
 
-  const power =
-    (await ask(token, wallet, "getVotes(address)", account)) ??
-    (await ask(token, wallet, "getCurrentVotes(address)", account));
+  const power = await askAny(token, wallet, VOTES_NOW, account);
   const delegate = await ask(token, wallet, "delegates(address)", account);
 
   const held =

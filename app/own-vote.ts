@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
-import { SELECTORS, ballotOf, chainOf, hasVoted, listSides, powerOf, read, word } from "./wallet.ts";
+import { RECEIPT } from "../committee/proposals/chain/governors/getters.ts";
+import { ballotOf, chainOf, hasVoted, listSides, powerOf, read, word } from "./wallet.ts";
 import type { Provider, Support } from "./wallet.ts";
 import { useWallet } from "./wallets.ts";
 
@@ -56,7 +57,7 @@ async function readSide(vote: VoteState, account: string, wallet: Provider): Pro
   const listed = vote.voters?.largest.filter(({ voter }) => voter === account.toLowerCase()) ?? [];
   if (listed.length > 0) return findOnlySide(listed.map(({ support }) => support));
 
-  const data = `${SELECTORS["getReceipt(uint256,address)"]}${word(vote.id)}${word(account)}`;
+  const data = `${RECEIPT}${word(vote.id)}${word(account)}`;
   const receipt = await read(wallet, { to: vote.governor, data });
   return toSupport(wordAt(receipt ?? "", 1), vote) ?? readSideFromEvents(vote, account, wallet);
 }

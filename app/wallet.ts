@@ -1,6 +1,7 @@
 import type { Hex } from "../committee/lib/hex.ts";
 import { VOTE_STATES } from "../committee/page/types.ts";
 import type { VoteState } from "../committee/page/types.ts";
+import { HAS_VOTED, VOTES_THEN } from "../committee/proposals/chain/governors/getters.ts";
 import { watchNonce } from "./nonce.ts";
 import type { Requester } from "./nonce.ts";
 import { isRefusal } from "./refusal.ts";
@@ -19,16 +20,10 @@ export const SELECTORS = {
   "castVoteWithReason(uint256,uint8,string)": "0x7b3c71d3",
   "proposalSnapshot(uint256)": "0x2d63f693",
   "getVotes(address,uint256)": "0xeb9019d4",
-  "getPriorVotes(address,uint256)": "0x782d6fe1",
-  "getPastVotes(address,uint256)": "0x3a46b1a8",
-  "hasVoted(uint256,address)": "0x43859632",
   "state(uint256)": "0x3e4f49e6",
   "proposalEta(uint256)": "0xab58fb8e",
-  "getReceipt(uint256,address)": "0xe23a9a52",
   "delegate(address)": "0x5c19a95c",
   "delegates(address)": "0x587cde1e",
-  "getVotes(address)": "0x9ab24eb0",
-  "getCurrentVotes(address)": "0xb4b5ea57",
 } as const;
 
 type Call = readonly [name: keyof typeof SELECTORS, ...args: readonly (string | bigint | number)[]];
@@ -83,11 +78,25 @@ export async function read(wallet: Provider, call: Pick<Transaction, "to" | "dat
   return typeof answer === "string" ? answer : null;
 }
 
-/** The first word of a contract's answer. */
-export async function ask(to: string, wallet: Provider, ...call: Call): Promise<bigint | null> {
-  const [first] = /^0x[0-9a-f]{64}/i.exec((await read(wallet, { to, data: encode(call) })) ?? "") ?? [];
-  return first === undefined ? null : BigInt(first);
+/** The first word of the first answer that a contract gives to these selectors. */
+export async function askAny(
+  to: string,
+  wallet: Provider,
+  selectors: readonly Hex[],
+  ...args: readonly (string | bigint | number)[]
+): Promise<bigint | null> {
+  for (const selector of selectors) {
+    const answer = await read(wallet, { to, data: `${selector}${args.map(word).join("")}` });
+    const [first] = /^0x[0-9a-f]{64}/i.exec(answer ?? "") ?? [];
+
+    if (first !== undefined) return BigInt(first);
+  }
+
+  return null;
 }
+
+export const ask = (to: string, wallet: Provider, ...[name, ...args]: Call): Promise<bigint | null> =>
+  askAny(to, wallet, [SELECTORS[name]], ...args);
 
 /** Votes that an account had when the vote began; null where neither the governor nor its token tells. */
 export async function powerOf(
@@ -99,21 +108,16 @@ export async function powerOf(
   if (begun !== null) return ask(governor, wallet, "getVotes(address,uint256)", account, begun);
   if (!token || votesAsOf === undefined) return null;
 
-  return (
-    (await ask(token, wallet, "getPriorVotes(address,uint256)", account, votesAsOf)) ??
-    ask(token, wallet, "getPastVotes(address,uint256)", account, votesAsOf)
-  );
+  return askAny(token, wallet, VOTES_THEN, account, votesAsOf);
 }
 
-/** Null where the governor does not tell. Governor Bravo says it in the first word of a receipt. */
+/** Null where the governor does not tell. */
 export async function hasVoted(
   { governor, id }: Proposal,
   account: string,
   wallet: Provider,
 ): Promise<boolean | null> {
-  const answer =
-    (await ask(governor, wallet, "hasVoted(uint256,address)", id, account)) ??
-    (await ask(governor, wallet, "getReceipt(uint256,address)", id, account));
+  const answer = await askAny(governor, wallet, HAS_VOTED, id, account);
   return answer === null ? null : answer === 1n;
 }
 

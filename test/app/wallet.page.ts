@@ -2,6 +2,7 @@ import { parseEther } from "ethers";
 import type { Page } from "playwright-core";
 import { expect } from "chai";
 import { SELECTORS } from "../../app/wallet.ts";
+import { HAS_VOTED } from "../../committee/proposals/chain/governors/getters.ts";
 import { aState, aVote } from "./aState.ts";
 import { expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
 import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
@@ -28,8 +29,7 @@ const wallet = (manners: Manners) => async (page: Page) => {
   const answers: Readonly<Record<string, string>> = {
     [SELECTORS["proposalSnapshot(uint256)"]]: word(7n),
     [SELECTORS["getVotes(address,uint256)"]]: word(parseEther(String(manners.votes ?? 25_000))),
-    [SELECTORS["hasVoted(uint256,address)"]]:
-      manners.hasVoted === null ? "0x" : word(manners.hasVoted === true ? 1n : 0n),
+    [HAS_VOTED[0]]: manners.hasVoted === null ? "0x" : word(manners.hasVoted === true ? 1n : 0n),
     // Defeated: the vote is over.
     [SELECTORS["state(uint256)"]]: word(3n),
   };
@@ -76,7 +76,7 @@ const wallet = (manners: Manners) => async (page: Page) => {
       answers,
       isConnected: manners.isConnected,
       events: manners.events,
-      hasVoted: SELECTORS["hasVoted(uint256,address)"],
+      hasVoted: HAS_VOTED[0],
     },
   );
 };

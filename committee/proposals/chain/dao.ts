@@ -1,14 +1,14 @@
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { GovernorConfig } from "../../config.ts";
-import { feedAbi, timelockAbi, votesAbi } from "../../lib/abi.ts";
+import { feedAbi, votesAbi } from "../../lib/abi.ts";
 import { currencySymbolOf } from "../../lib/currency.ts";
 import { BreakwaterError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
+import type { Block } from "../../chain/chain-reader.ts";
 import { readOptionalView, readOptionalViews } from "../../chain/views.ts";
 import type { Canceller } from "./canceller.ts";
 import { readTimepoints } from "./clock.ts";
-import { bravoAbi, toCounting } from "./dialects.ts";
+import { toCounting } from "./dialects.ts";
 import {
   findCancellers,
   findRoleSource,
@@ -78,7 +78,7 @@ export async function readDao(input: DaoInput) {
     timelocks,
     ...(await readCancellers(input, timelock)),
     /** Seconds from the end of a vote that a passing proposal waits; null where no timelock says. */
-    minDelay: timelock && (await readDelay(timelock, at)),
+    minDelay: timelock && (await kind.readDelay(timelock, ask)),
     counting: toCounting(countingMode),
     times,
     /** Null where one of the tokens cannot be valued: a part would pass for all. */
@@ -131,15 +131,13 @@ async function readCancellers(
   return toCancellerState(cancellers, asked.hasFailed && named === undefined);
 }
 
-const readDelay = async (timelock: Hex, at: PinnedReader): Promise<bigint | null> =>
-  (await readOptionalView(timelockAbi.at(timelock).getMinDelay(), at)) ??
-  readOptionalView(bravoAbi.at(timelock).delay(), at);
-
 /** The DAO with the timelock that executes one proposal: Venus has one for each type. */
 export async function daoFor({ type }: Pick<CreatedProposal, "type">, dao: Dao): Promise<Dao> {
   const timelock = type === undefined ? null : dao.timelocks[Number(type)];
 
-  return timelock == null ? dao : { ...dao, timelock, minDelay: await readDelay(timelock, dao.at) };
+  return timelock == null
+    ? dao
+    : { ...dao, timelock, minDelay: await dao.kind.readDelay(timelock, askAt(dao.at)) };
 }
 
 type HoldingJson = NonNullable<ProposalJson["treasury"]>[number];

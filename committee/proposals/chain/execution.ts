@@ -8,7 +8,8 @@ import type { NewProposal, OpenProposal, Rehearsed } from "../simulation/governo
 import type { Cast } from "../simulation/governor/stage.ts";
 import type { Execution, ProposalAction } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
-import { bravoAbi, dialectAbi } from "./dialects.ts";
+import { tokenAbi } from "../../lib/token.ts";
+import { dialectAbi } from "./dialects.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { findType } from "./governors/governor.ts";
 import { compareWithTimelock } from "./queued.ts";
@@ -65,7 +66,7 @@ async function follow(
   const hooks = await readOptionalView(dialectAbi.at(governor).hooks(), at);
   if (hooks !== null && hooks !== NOBODY) return { verdict: "module", contract: hooks };
 
-  const supply = (token && (await readOptionalView(bravoAbi.at(token).totalSupply(), at))) ?? 0n;
+  const supply = (token && (await readOptionalView(tokenAbi.at(token).totalSupply(), at))) ?? 0n;
   const weight = supply < LEAST_WEIGHT ? LEAST_WEIGHT : supply;
   const targets = [...new Set(actions.map(({ target }) => target))];
   const tokenViews = votesAt === null ? [] : await readTokenViews(votesAt, at);

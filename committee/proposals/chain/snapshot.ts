@@ -1,9 +1,9 @@
 import { id as hashOfText } from "ethers";
 import { votesAbi } from "../../lib/abi.ts";
+import { tokenAbi } from "../../lib/token.ts";
 import type { View } from "../../lib/calls.ts";
 import { merkleLeaf } from "../../lib/merkle.ts";
 import { readOptionalView } from "../../chain/views.ts";
-import { bravoAbi } from "./dialects.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
 import { isBeyondSearch } from "./governor-log.ts";
@@ -128,7 +128,7 @@ export async function readPower(
     totalSupply:
       token &&
       ((await ask(votesAbi.at(token).getPastTotalSupply(settled))) ??
-        (await ask(bravoAbi.at(token).totalSupply()))),
+        (await ask(tokenAbi.at(token).totalSupply()))),
     // A governor whose `quorum` takes something else than a time answers 0.
     quorum: quorum === null || quorum === 0n ? null : quorum.toString(),
     ...(expected ? { expectedQuorum: expected.toString() } : {}),

@@ -1,15 +1,15 @@
-import { id } from "ethers";
 import { readAllLogs, topicOf } from "../../chain/logs.ts";
 import { votesAbi } from "../../lib/abi.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { readOptionalView } from "../../chain/views.ts";
 import type { Dao } from "./dao.ts";
-import { SIDES, bravoAbi } from "./dialects.ts";
+import { SIDES } from "./dialects.ts";
 import type { Counting } from "./dialects.ts";
 import type { CastVote } from "./governor-events.ts";
 import { isBefore } from "./governor-log.ts";
 import type { CreatedProposal, GovernorHistory } from "./governor-log.ts";
+import { askAt } from "./governors/table.ts";
+import { VAULT_VOTES_CHANGED } from "./governors/venus.ts";
 import type { ProposalJson } from "../snapshot.ts";
 import { sum } from "../tally.ts";
 
@@ -85,25 +85,14 @@ export async function measuredAt(
 export async function readPower(
   holder: Hex,
   timepoint: Measured["measured"] | null,
-  { votesAt: token, at }: Dao,
+  { kind, votesAt, at }: Dao,
 ): Promise<bigint | null> {
-  if (token === null || timepoint === null) return null;
-
-  const [own, bravo] =
-    timepoint === "now"
-      ? [votesAbi.at(token).getVotes(holder), bravoAbi.at(token).getCurrentVotes(holder)]
-      : [
-          votesAbi.at(token).getPastVotes(holder, timepoint),
-          bravoAbi.at(token).getPriorVotes(holder, timepoint),
-        ];
-  return (await readOptionalView(own, at)) ?? readOptionalView(bravo, at);
+  return votesAt === null || timepoint === null
+    ? null
+    : kind.readVotes(votesAt, holder, timepoint, askAt(at));
 }
 
-/** The second is that of Venus's vault. */
-const POWER_MOVED = [
-  topicOf(votesAbi, "DelegateVotesChanged"),
-  id("DelegateVotesChangedV2(address,uint256,uint256)"),
-];
+const POWER_MOVED = [topicOf(votesAbi, "DelegateVotesChanged"), VAULT_VOTES_CHANGED];
 
 /** Holders that a snapshot lists. The fresh power of any others counts only once it votes for the proposal. */
 const MOST_HOLDERS = 200;

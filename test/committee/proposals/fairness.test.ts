@@ -1,6 +1,9 @@
 // Properties of the whole score, on proposals that are drawn at random.
 import { expect } from "chai";
 import { MaxUint256 } from "ethers";
+import type { GovernorHistory } from "../../../committee/proposals/chain/governor-log.ts";
+import type { CastVote, CreatedProposal } from "../../../committee/proposals/chain/governors/events.ts";
+import { pastOf, proposerOf } from "../../../committee/proposals/chain/votes.ts";
 import { classOf, scoreProposal, speakingIn } from "../../../committee/proposals/score.ts";
 import type { ProposalJson } from "../../../committee/proposals/snapshot.ts";
 import { createDice } from "../../simulator/dice.ts";
@@ -136,7 +139,58 @@ function forEachProposal(check: (draft: Draft, dice: Dice, name: string) => void
   expect(classes.size).to.equal(3);
 }
 
+const PROPOSER = address(0x9);
+const OWN_BLOCK = 1_000;
+
+/** Proposals in random blocks, before and after the one that is judged. Each has the votes of some of the voters. */
+function drawProposals(dice: Dice, firstId: number, proposers: readonly string[], voters: readonly string[]) {
+  const proposals = Array.from({ length: dice.pick([1, 4, 40]) }, (_, n) => ({
+    id: BigInt(firstId + n),
+    proposer: dice.pick(proposers),
+    at: { blockNumber: BigInt(dice.between(1, 2 * OWN_BLOCK)), index: 1 },
+  })) as CreatedProposal[];
+  const votes = proposals.flatMap(({ id, at }) =>
+    dice.some(voters).map((voter) => ({ proposalId: id, voter, at })),
+  ) as CastVote[];
+
+  return { proposals, votes };
+}
+
+/** What a node's snapshot takes from the governor's other proposals. */
+function readPast(history: Pick<GovernorHistory, "proposals" | "votes" | "executed">): Draft {
+  const own = { proposer: PROPOSER, at: { blockNumber: BigInt(OWN_BLOCK), index: 0 } };
+
+  return {
+    history: pastOf(own, history as GovernorHistory),
+    proposer: proposerOf(own, history as GovernorHistory),
+  };
+}
+
 describe("A proposal's class", () => {
+  it("stays the same with a stranger's other proposals, and its votes on them", () => {
+    const members = Array.from({ length: 40 }, (_, n) => address(0x2000 + n));
+    const puppets = Array.from({ length: 400 }, (_, n) => address(0x3000 + n));
+    let changedByExecution = 0;
+
+    forEachProposal((draft, dice, name) => {
+      const past = drawProposals(dice, 1, [...members, PROPOSER], [...members, PROPOSER]);
+      const spam = drawProposals(dice, 100, [STRANGER], puppets);
+      const proposals = [...past.proposals, ...spam.proposals];
+      const votes = [...past.votes, ...spam.votes];
+      const executed = new Set(past.proposals.map(({ id }) => id));
+      const usual = classify(draft, readPast({ ...past, executed }));
+
+      expect(classify(draft, readPast({ proposals, votes, executed })), name).to.equal(usual);
+
+      const allExecuted = new Set(proposals.map(({ id }) => id));
+      if (classify(draft, readPast({ proposals, votes, executed: allExecuted })) !== usual)
+        changedByExecution += 1;
+    });
+
+    // Proposals that the DAO has executed do count, so the sample can see a change.
+    expect(changedByExecution).to.be.above(0);
+  });
+
   it("stays the same with small votes of any side and age, and with a small delegation", () => {
     forEachProposal((draft, dice, name) => {
       const small = drawVotes(dice, 100, () => dice.pick([0n, 1n, ONE]), [

@@ -1,5 +1,5 @@
 // Compound's former Governor Bravo, which Uniswap and many others run. A variant spreads `bravo`, and replaces what differs.
-import { governorAbi } from "../../../lib/abi.ts";
+import { governorAbi, timelockAbi, votesAbi } from "../../../lib/abi.ts";
 import { Abi, mapView } from "../../../lib/calls.ts";
 import type { View } from "../../../lib/calls.ts";
 import { CALLS, VOTE, WHEN, WHO, readCreation, readVote } from "./events.ts";
@@ -87,6 +87,18 @@ export const bravo: GovernorKind = {
       [governorAbi.at(governor).token(), bravoAbi.at(governor).comp(), bravoAbi.at(governor).uni()],
       ask,
     ),
+  async readVotes(votesAt, account, timepoint, ask) {
+    const [standard, ofCompound] = [votesAbi.at(votesAt), bravoAbi.at(votesAt)];
+    if (timepoint === "now")
+      return (await ask(standard.getVotes(account))) ?? ask(ofCompound.getCurrentVotes(account));
+
+    return (
+      (await ask(standard.getPastVotes(account, timepoint))) ??
+      ask(ofCompound.getPriorVotes(account, timepoint))
+    );
+  },
+  readDelay: async (timelock, ask) =>
+    (await ask(timelockAbi.at(timelock).getMinDelay())) ?? ask(bravoAbi.at(timelock).delay()),
   readTimelocks: async (governor, ask) => [await findAddress([governorAbi.at(governor).timelock()], ask)],
   async readTerms(governor, ask) {
     const [votingDelay, votingPeriod, threshold] = await Promise.all([

@@ -90,9 +90,18 @@ export interface GovernorKind {
   readonly countsSeconds?: true;
 
   readonly readToken: (governor: string, ask: Ask) => Promise<VotingToken | null>;
+  /** What an account could vote with at a time, asked of the contract that keeps the votes. Null where that does not tell. */
+  readonly readVotes: (
+    votesAt: string,
+    account: string,
+    timepoint: bigint | "now",
+    ask: Ask,
+  ) => Promise<bigint | null>;
   /** One for each type of proposal, the normal one first. */
   readonly readTimelocks: (governor: string, ask: Ask) => Promise<readonly (Hex | null)[]>;
-  /** In the same order. Empty where the governor does not tell. */
+  /** The seconds for which a timelock holds a proposal. */
+  readonly readDelay: (timelock: string, ask: Ask) => Promise<bigint | null>;
+  /** In the order of the timelocks. Empty where the governor does not tell. */
   readonly readTerms: (governor: string, ask: Ask) => Promise<readonly VotingTerms[]>;
   /** In the words of OpenZeppelin's `COUNTING_MODE()`. */
   readonly readCountingMode: (governor: string, ask: Ask) => Promise<string | null>;

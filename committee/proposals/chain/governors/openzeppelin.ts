@@ -36,7 +36,9 @@ export const openzeppelin: GovernorKind = {
   ],
 
   readToken: bravo.readToken,
+  readVotes: bravo.readVotes,
   readTimelocks: bravo.readTimelocks,
+  readDelay: bravo.readDelay,
   readTerms: bravo.readTerms,
   readCountingMode: (governor, ask) => ask(abi.at(governor).COUNTING_MODE()),
   async readQuorum(governor, { id, start }, ask) {

@@ -1,5 +1,5 @@
 // Venus's Governor Bravo. Its votes are staked in a vault, and each type of proposal has its own terms and timelock.
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, id } from "ethers";
 import { Abi, mapView } from "../../../lib/calls.ts";
 import { bravo, bravoAbi } from "./bravo.ts";
 import { CALLS, WHEN, WHO, readCreation } from "./events.ts";
@@ -14,6 +14,9 @@ export const VENUS_GETTERS = [
   "function xvsAddress() view returns (address)",
   "function proposalTimelocks(uint256 proposalType) view returns (address)",
 ] as const;
+
+/** The topic with which the vault says that an account's votes have changed. */
+export const VAULT_VOTES_CHANGED = id("DelegateVotesChangedV2(address,uint256,uint256)");
 
 const abi = new Abi([
   PROPOSE,

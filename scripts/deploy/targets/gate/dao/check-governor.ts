@@ -2,7 +2,8 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { governorAbi } from "../../../../../committee/lib/abi.ts";
 import { Abi } from "../../../../../committee/lib/calls.ts";
-import { bravoAbi, dialectAbi } from "../../../../../committee/proposals/chain/dialects.ts";
+import { tokenAbi } from "../../../../../committee/lib/token.ts";
+import { dialectAbi } from "../../../../../committee/proposals/chain/dialects.ts";
 import type {
   GovernorKind,
   VotingTerms,
@@ -209,7 +210,7 @@ function refuseZeroQuorum(governor: string, quorum: bigint | null): void {
 async function requireSupply(reader: Plan, governor: string, token: string, past: bigint): Promise<void> {
   const supply =
     (await answerOf(reader, VOTES.at(token).getPastTotalSupply(past))) ??
-    (await answerOf(reader, bravoAbi.at(token).totalSupply()));
+    (await answerOf(reader, tokenAbi.at(token).totalSupply()));
   if (supply !== null) return;
 
   throw refusal(

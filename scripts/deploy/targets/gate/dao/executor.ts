@@ -1,11 +1,10 @@
 // Finds how a canceller can stop a governor's proposals: with a role in its timelock, or from its guardian's seat.
 import { ZeroAddress, getAddress } from "ethers";
-import { bravoAbi } from "../../../../../committee/proposals/chain/dialects.ts";
 import { CANCELLER_ROLE, PROPOSER_ROLE } from "../../../../../committee/proposals/chain/find-cancellers.ts";
 import type { GovernorKind } from "../../../../../committee/proposals/chain/governors/governor.ts";
 import { ADMINISTERED } from "../../../engine/governor-calldata.ts";
 import { refusal, requireAnswer } from "./refusal.ts";
-import { addressFrom, answerOf, askWith, orNull } from "../../../checks/listings.ts";
+import { addressFrom, askWith, orNull } from "../../../checks/listings.ts";
 import type { Plan } from "../../../engine/plan.ts";
 
 const LEAST_DELAY_SECONDS = 3_600n;
@@ -77,12 +76,17 @@ async function readTimelock(reader: Plan, governor: string, kind: GovernorKind):
 async function readSeat(
   reader: Plan,
   governor: string,
-  { seat }: GovernorKind,
+  { seat, readDelay }: GovernorKind,
   [timelock, ...others]: readonly [string, ...string[]],
 ): Promise<DaoExecutor> {
-  const delaySeconds = await answerOf(reader, bravoAbi.at(timelock).delay());
-  if (delaySeconds === null)
-    throw refusal(governor, `uses a timelock (${timelock}) that has no role for a canceller`);
+  async function requireDelay(one: string): Promise<bigint> {
+    const delay = await readDelay(one, askWith(reader));
+    if (delay === null) throw refusal(governor, `uses a timelock (${one}) that has no role for a canceller`);
+
+    return delay;
+  }
+
+  const delaySeconds = await requireDelay(timelock);
 
   if (seat === undefined)
     throw refusal(
@@ -102,9 +106,7 @@ async function readSeat(
     );
   }
 
-  const delays = await Promise.all(
-    others.map((other) => requireAnswer(reader, governor, bravoAbi.at(other).delay())),
-  );
+  const delays = await Promise.all(others.map(requireDelay));
   return {
     kind: "seat",
     timelock,
