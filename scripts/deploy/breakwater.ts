@@ -1,7 +1,8 @@
 // What a script imports to deploy Breakwater with Hardhat.
 import type { NetworkConnection } from "hardhat/types/network";
-import { planBreakwater, planName, planOnMarket } from "./targets/pool/plan.ts";
-import type { Breakwater } from "./targets/pool/plan.ts";
+import { planBreakwater, planName } from "../protocols/aave/plan.ts";
+import type { Breakwater } from "../protocols/aave/plan.ts";
+import { planOnMarket } from "./targets/pool/plan.ts";
 import type { Adapters, BreakwaterInput, MarketInput } from "./targets/pool/core.ts";
 import { carryOutOwn } from "./targets/own-lender/target.ts";
 import { joinRehearsal } from "./targets/own-lender/rehearsal.ts";
@@ -9,8 +10,10 @@ import { observeMarket } from "./targets/own-lender/protocol.ts";
 import { Plan, carryOutWithHardhat, deployerOf } from "./engine/plan.ts";
 
 export { modelNames } from "../../committee/scoring/inference/manifest.ts";
-export { planBreakwater, planName, planOnMarket, planOnProtocol } from "./targets/pool/plan.ts";
-export type { AnyBreakwater, Breakwater } from "./targets/pool/plan.ts";
+export { planOnMarket, planOnProtocol } from "./targets/pool/plan.ts";
+export type { AnyBreakwater } from "./targets/pool/plan.ts";
+export { planBreakwater, planName };
+export type { Breakwater };
 
 /**
  * Deploys Breakwater with Hardhat's first account, which must be the market's admin. Afterwards it holds no role but a

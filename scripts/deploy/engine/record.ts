@@ -6,7 +6,7 @@ import { z } from "zod";
 import { readJsonFile } from "../../../committee/lib/json-file.ts";
 import { findOwnMulticall } from "../test-chain/setup.ts";
 import { readBuildInfo, readProjectAbis } from "./artifacts.ts";
-import type { Breakwater } from "../targets/pool/plan.ts";
+import type { OwnBreakwater } from "../targets/pool/plan.ts";
 import type { Cancelling } from "../targets/pool/core.ts";
 import { ParametersError, parseWith } from "../parameters.ts";
 import { openChain } from "./chain.ts";
@@ -183,7 +183,7 @@ export const writeRecord = (
     markets,
     scoreFeeds,
     forecasts = [],
-  }: Pick<Breakwater, "markets" | "scoreFeeds"> & Partial<Pick<Breakwater, "forecasts">>,
+  }: Pick<OwnBreakwater, "markets" | "scoreFeeds"> & Partial<Pick<OwnBreakwater, "forecasts">>,
   about: Omit<DeploymentRecord, "contracts"> & Readonly<Record<string, unknown>>,
   /** What is written of a contract that stands stays as it is: this build may be a later one. */
   keeps = false,

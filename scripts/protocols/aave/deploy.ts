@@ -19,7 +19,7 @@ import { ParametersError } from "../../deploy/parameters.ts";
 import { addressOf, callOf } from "../../deploy/engine/plan.ts";
 import type { Plan, Step } from "../../deploy/engine/plan.ts";
 import type { Deployed, Protocol } from "../deploy.ts";
-import { excessiveCaps, limitingCaps } from "../../deploy/schemas/supply-caps.ts";
+import { excessiveCaps, limitingCaps } from "./supply-caps.ts";
 
 type Input = Pick<BreakwaterInput, "aave" | "parameters" | "otherPools">;
 

@@ -1,9 +1,8 @@
-import { onAave } from "../../../protocols/aave/deploy.ts";
 import { bondSpec, bondSteps } from "./bonds.ts";
 import { policyBatches, setupBatches } from "./configuration.ts";
 import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "./markets.ts";
 import { createCore } from "./core.ts";
-import type { Adapters, BreakwaterInput, MarketInput } from "./core.ts";
+import type { Adapters, MarketInput } from "./core.ts";
 import { planDeleverager } from "../deleverager/with-committee.ts";
 import { addressOf } from "../../engine/plan.ts";
 import type { Plan, Step } from "../../engine/plan.ts";
@@ -112,19 +111,8 @@ export const planOnProtocol = async <A extends Adapters>(
   return { ...(await planOnMarket(plan, { ...input, market: protocol }, deployer)), protocol };
 };
 
-/** The same on an Aave market. */
-export const planBreakwater = async (plan: Plan, input: BreakwaterInput, deployer: string) =>
-  planOnProtocol(plan, { ...input, protocol: await onAave(plan, input, deployer) }, deployer);
-
-/** Two Aave markets on one chain have a Breakwater each. */
-export const planName = ({ deploymentId = "", aave }: Pick<BreakwaterInput, "deploymentId" | "aave">) =>
-  `${deploymentId} ${addressOf(aave.provider)}`;
-
 /** A Breakwater on a market of any protocol. */
 export type OwnBreakwater = Awaited<ReturnType<typeof planOnMarket<Adapters>>>;
 
 /** A Breakwater on any protocol that the commands know. */
 export type AnyBreakwater = Awaited<ReturnType<typeof planOnProtocol<Adapters>>>;
-
-/** A deployed Breakwater on Aave: its contracts, its markets in the order of the signed vectors, a score feed for each. */
-export type Breakwater = Awaited<ReturnType<typeof planBreakwater>>;

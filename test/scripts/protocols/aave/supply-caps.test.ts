@@ -5,7 +5,7 @@ import { network } from "hardhat";
 import { deployerOf, Plan } from "../../../../scripts/deploy/engine/plan.ts";
 import { readJsonFile } from "../../../../committee/lib/json-file.ts";
 import type { DeploymentParameters } from "../../../../scripts/deploy/parameters.ts";
-import { excessiveCaps, fittingCap } from "../../../../scripts/deploy/schemas/supply-caps.ts";
+import { excessiveCaps, fittingCap } from "../../../../scripts/protocols/aave/supply-caps.ts";
 import { PRICES } from "../../../../scripts/deploy/test-chain/prices.ts";
 import { loadScenario } from "../../../../scripts/simulation/scenario.ts";
 import { deployAave } from "../../../fixtures/deployAave.ts";

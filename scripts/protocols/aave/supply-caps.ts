@@ -3,11 +3,11 @@ import { bonusOf } from "../../../committee/pool/aave/accounts.ts";
 import { termsIn } from "../../../committee/pool/aave/loans.ts";
 import { absorbedUsd } from "../../../committee/pool/liquidators.ts";
 import type { AaveOracle } from "../../../types/ethers-contracts/index.ts";
-import { AAVE } from "../../protocols/aave/roles.ts";
-import type { GuardedMarket } from "../targets/pool/core.ts";
-import type { MarketParameters } from "../parameters.ts";
-import type { Plan } from "../engine/plan.ts";
-import type { ReserveTerms } from "./policies.ts";
+import { AAVE } from "./roles.ts";
+import type { GuardedMarket } from "../../deploy/targets/pool/core.ts";
+import type { MarketParameters } from "../../deploy/parameters.ts";
+import type { Plan } from "../../deploy/engine/plan.ts";
+import type { ReserveTerms } from "../../deploy/schemas/policies.ts";
 
 interface Input {
   readonly aave: GuardedMarket;
