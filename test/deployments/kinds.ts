@@ -1,6 +1,6 @@
 // Every kind of deployment, as the runs that its users make.
 import { execFile } from "node:child_process";
-import { appendFileSync } from "node:fs";
+import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { network } from "hardhat";
 import { deployOnMarket } from "../../scripts/deploy/breakwater.ts";
@@ -8,6 +8,7 @@ import { ENTRY, FILE, SIGNERS, aFolder, aTrial } from "../fixtures/aTrial.ts";
 import type { KEYS } from "../fixtures/aTrial.ts";
 import { DAO } from "../fixtures/anExample.ts";
 import { deployExistingDao } from "../fixtures/anExistingDao.ts";
+import { createFunds } from "../fixtures/createFunds.ts";
 import { deployFundedLender, describeLender } from "../fixtures/ownLender.ts";
 import { aReplacing } from "../fixtures/replacing.ts";
 import type { UnsteadyChain } from "./chain.ts";
@@ -23,6 +24,8 @@ export interface Story {
 
 /** In the story's folder: all that the runs have printed. */
 export const OUTPUT = "output.txt";
+
+const GOVERNANCE = "deployments/parameters/localhost.governance.json";
 
 /** A run of `deploy` for each key. With null it only shows the plan. */
 function listRuns(
@@ -115,6 +118,26 @@ export const KINDS = {
     trial.edit((file) => Object.assign(file, { canceller }));
 
     return listRuns(chain, trial, "deployer", "dao", null);
+  },
+
+  async "a pool with our governor"(chain) {
+    const trial = await aTrial(chain.url);
+    const token = await chain.connection.ethers.deployContract("DemoVotes", ["Votes", "VOTE"]);
+    await token.mint(DAO, 10n ** 24n);
+
+    const terms = JSON.parse(readFileSync(GOVERNANCE, "utf8")) as object;
+    const governance = { ...terms, token: token.target, treasuryFeed: trial.reviewed.reserves["USDC"]!.feed };
+    trial.edit((file) => Object.assign(file, { governance }));
+
+    return listRuns(chain, trial, "deployer", "dao", null);
+  },
+
+  async "incentive gates and a treasury"(chain) {
+    const trial = await deployPool(chain);
+    const { sections } = await createFunds(chain.connection, trial);
+    trial.edit((file) => Object.assign(file, sections));
+
+    return listRuns(chain, trial, null, "deployer", "dao", "dao", "deployer");
   },
 
   "a gate": async (chain) => listRuns(chain, await describeGate(chain), null, "deployer", null),

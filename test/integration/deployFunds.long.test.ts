@@ -1,15 +1,15 @@
 import { rmSync } from "node:fs";
 import { expect } from "chai";
-import { Interface, Wallet, parseUnits } from "ethers";
+import { Interface } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import type { RpcServer } from "../../scripts/local-chain/rpc.ts";
-import { KEYS, aTrial } from "../fixtures/aTrial.ts";
+import { aTrial } from "../fixtures/aTrial.ts";
+import { createFunds } from "../fixtures/createFunds.ts";
 import { GREEN } from "../fixtures/anExample.ts";
-import { DAY, deployAaveIncentives } from "../fixtures/deployIncentives.ts";
+import { DAY } from "../fixtures/deployIncentives.ts";
 
-const LEVELS = { market: "WETH", enterBps: 20_00, exitBps: 10_00, dwell: 2, maxScoreAge: 7_200 };
 const CONTROLLER = new Interface(["function createPayload((address,bool,uint8,uint256,string,bytes)[])"]);
 
 interface DeploymentRecord {
@@ -24,42 +24,6 @@ describe("npx breakwater deploy with incentives and a treasury", function () {
   let server: RpcServer;
   let trial: Awaited<ReturnType<typeof aTrial>>;
   let funds: Awaited<ReturnType<typeof createFunds>>;
-
-  /** The DAO owns both kinds of rewards, and holds shares of one vault. */
-  async function createFunds() {
-    const { ethers } = connection;
-    const dao = new Wallet(KEYS.dao, ethers.provider);
-    const { manager, asset, reward } = await deployAaveIncentives(connection);
-    const distributor = await ethers.deployContract("StakingDistributor", [asset, reward, 7 * DAY], dao);
-    await manager.setEmissionAdmin(reward, dao);
-    await manager.transferOwnership(dao);
-
-    const usdc = await ethers.getContractAt("DemoToken", trial.reviewed.reserves["USDC"]!.token);
-    const from = await ethers.deployContract("DemoVault", [usdc, "Normal", "N"]);
-    const refuge = await ethers.deployContract("DemoVault", [usdc, "Refuge", "R"]);
-    await usdc.mint((await ethers.getSigners())[0]!, parseUnits("1000", 6));
-    await usdc.approve(from, parseUnits("1000", 6));
-    await from.deposit(parseUnits("1000", 6), dao);
-
-    const limits = {
-      calmDwell: 3,
-      minContributors: 3,
-      maxLossBps: 10,
-      referenceAge: 600,
-      dailyCapTokens: 500,
-      minMoveTokens: 1,
-    };
-    const edge = { from: from.target, refuge: refuge.target, ...LEVELS, ...limits };
-    const sections = {
-      incentives: {
-        Supply: { emissionManager: manager.target, asset: asset.target, reward: reward.target, ...LEVELS },
-        Staking: { distributor: distributor.target, ...LEVELS },
-      },
-      treasury: { USDC: { dailyCapTokens: 800, edges: [edge] } },
-    };
-
-    return { dao, manager, reward, distributor, from, edge, sections };
-  }
 
   const readRecord = (): DeploymentRecord =>
     trial.read("deployments/trial/deployment.json") as DeploymentRecord;
@@ -88,7 +52,7 @@ describe("npx breakwater deploy with incentives and a treasury", function () {
     connection = await network.create();
     server = await serveRpc(connection.provider, 0);
     trial = await aTrial(`http://127.0.0.1:${server.port}`);
-    funds = await createFunds();
+    funds = await createFunds(connection, trial);
     await carryOut();
   });
 
