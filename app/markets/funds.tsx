@@ -32,7 +32,6 @@ function describeCause(cause: FundState["cause"], now: number): string {
 }
 
 const Item = ({
-  kind,
   title,
   isUnusual,
   cause,
@@ -49,7 +48,7 @@ const Item = ({
       {cause?.txHash != null && <TransactionLink chainId={chainId} txHash={cause.txHash} />}
       {canPropose === true && proposal && (
         <ProposeLink proposal={proposal}>
-          Propose to {kind === "rewards" ? "resume" : "start it again"}
+          Propose to {proposal.calls === undefined ? "resume" : "start it again"}
         </ProposeLink>
       )}
     </div>

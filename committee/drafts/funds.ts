@@ -18,6 +18,8 @@ export const distributorAbi = new Abi([
   "function rewardsToken() view returns (address)",
   "function rewardsDistribution() view returns (address)",
   "function periodFinish() view returns (uint256)",
+  "function setEmissionAdmin(address reward, address admin)",
+  "function setRewardsDistribution(address distribution)",
 ]);
 
 export interface Token {

@@ -10,6 +10,7 @@ import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
 import { percent, sentence } from "../../lib/words.ts";
 import type { DraftDeps } from "./draft.ts";
 import { BACK, OUT, findToken, nameScore } from "./fund-entries.ts";
+import { suggestAppointment, suggestRestart } from "./fund-remedies.ts";
 import { nameSetting } from "./rows.ts";
 import type { Tables } from "./rows.ts";
 import type { TimelineConfig } from "./sources.ts";
@@ -61,12 +62,15 @@ async function readGate(
     ending,
   });
 
-  if (admin !== address)
-    return describe(
-      "do not follow the score",
-      true,
-      "The gate is not their admin. Their owner can make it that.",
-    );
+  if (admin !== address) {
+    const proposal = await suggestAppointment(address, rewards, deps.at);
+    const ending =
+      proposal === undefined
+        ? "Another gate is their admin, and this node does not follow it."
+        : "The gate is not their admin. Their owner can make it that.";
+
+    return { ...describe("do not follow the score", true, ending), ...(proposal && { proposal }) };
+  }
   if (paidRate !== null && hasEnded) return describe(`ended on ${formatDay(endsAt)}`, false, "");
 
   // A staking contract pays its present period to the end, and Aave's controller may have got a rate from another admin.
@@ -170,6 +174,7 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
 
   const obstacles = await listObstacles(address, edgeId, (views) => readOptionalViews(views, at));
   const troubles = [WAITS.get(reason) ?? overdue ?? [], obstacles].flat();
+  const proposal = obstacles.length === 0 ? undefined : await suggestRestart(address, edgeId, token, at);
 
   return {
     kind: "treasury",
@@ -177,13 +182,7 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
     isUnusual: isInRefuge || troubles.length > 0,
     ending: `${troubles.length === 0 ? rule : troubles.map(sentence).join(" ")} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
     ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
-    ...(reason === REASON.halted && {
-      proposal: {
-        title: `Let the score move the treasury's ${token.symbol} again`,
-        lines: [],
-        calls: JSON.stringify([{ to: address, data: rebalancer.setEdge(edge).data }]),
-      },
-    }),
+    ...(proposal && { proposal }),
   };
 }
 

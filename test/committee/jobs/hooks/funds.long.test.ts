@@ -1,9 +1,12 @@
 import { expect } from "chai";
 import { MaxUint256, toBeHex } from "ethers";
+import type { Signer } from "ethers";
 import { network } from "hardhat";
+import { parseDraftFile } from "../../../../committee/drafts/file/draft-file.ts";
 import { callFunds } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import type { FundContracts } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { parseJsonFile } from "../../../../committee/lib/json-file.ts";
 import { FUND_GAS } from "../../../../committee/node/bill/gas.ts";
 import { STATUS, aScore } from "../../../fixtures/aScore.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
@@ -70,6 +73,19 @@ async function readMarkets(hooks: FundContracts) {
   return funds!;
 }
 
+/** Sends the calls behind the button on Markets, read as the form reads them. Each is made by whoever may. */
+async function pressButton(
+  hooks: FundContracts,
+  findSender: (target: string) => Pick<Signer, "sendTransaction">,
+) {
+  const { proposal } = (await readMarkets(hooks))[0]!;
+  const { actions } = parseDraftFile(parseJsonFile(proposal!.calls!, "The calls"));
+  expect(proposal!.notes).to.have.length(actions.length);
+
+  for (const { target, calldata } of actions)
+    await findSender(target).sendTransaction({ to: target, data: calldata });
+}
+
 const expectBilled = ([gas]: readonly number[], billed: number): void => {
   expect(gas).to.be.within(0.5 * billed, billed);
 };
@@ -125,6 +141,29 @@ describe("The nodes' calls of an incentive gate", () => {
       expect(acts).to.deep.equal([]);
       expect(problems.join()).to.contain("it is not the admin of its rewards");
     }
+  });
+
+  it("go on once the DAO has pressed the button that gives either kind of gate its say back", async () => {
+    const owner = await ethers.provider.getSigner();
+    const aave = await deployAaveIncentives(connection);
+    const staking = await deployStakingIncentives(connection);
+    await aave.manager.setEmissionAdmin(aave.reward, aave.dao);
+    await staking.distributor.setRewardsDistribution(aave.dao);
+
+    for (const { gate, score } of [aave, staking]) {
+      const hooks = { incentives: [addressOf(gate)] };
+      await pressButton(hooks, () => owner);
+
+      expect(await (await aRoundOf(hooks, score))(HIGH)).to.deep.include({ acts: ["follow"], problems: [] });
+    }
+  });
+
+  it("get no button that would take the rewards from a later gate", async () => {
+    const { gate, manager, reward } = await deployAaveIncentives(connection);
+    await manager.setEmissionAdmin(reward, (await deployAaveIncentives(connection)).gate);
+
+    const { ending, proposal } = (await readMarkets({ incentives: [addressOf(gate)] }))[0]!;
+    expect([ending.startsWith("Another gate"), proposal]).to.deep.equal([true, undefined]);
   });
 
   it("are missed aloud, already in calm, once the gate's market has another event", async () => {
@@ -236,6 +275,33 @@ describe("The nodes' calls of the treasury", () => {
           new RegExp(`${words}|could not read an edge`, "i"),
         );
       });
+
+  const OF_THE_DAO = Object.entries(OBSTACLES).slice(4);
+
+  for (const obstacles of [...OF_THE_DAO.map((one) => [one]), OF_THE_DAO])
+    it(`go on once the DAO has pressed the button on Markets: "${obstacles.map(([words]) => words).join('", "')}"`, async () => {
+      const treasury = await deployRebalancer(connection, { canFail: false });
+      const hooks = { treasury: [listEdge(treasury)] };
+      const play = await aRoundOf(hooks, treasury.score);
+      const admin = await ethers.provider.getSigner();
+      for (const [, hinder] of obstacles) await hinder(treasury);
+
+      await pressButton(hooks, (target) =>
+        target === addressOf(treasury.rebalancer) ? admin : treasury.treasury,
+      );
+
+      for (const bps of [HIGH, HIGH]) expect((await play(bps)).problems).to.deep.equal([]);
+      expect(await treasury.refuge.totalAssets()).to.be.at.least(POLICY.minMove);
+      expect((await readMarkets(hooks))[0]!.proposal).to.equal(undefined);
+    });
+
+  it("get no button against a vault's own limit", async () => {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    await treasury.refuge.setLimits(0, 0);
+
+    const { isUnusual, proposal } = (await readMarkets({ treasury: [listEdge(treasury)] }))[0]!;
+    expect([isUnusual, proposal]).to.deep.equal([true, undefined]);
+  });
 
   it("wait quietly for a first score, but are missed without any score once their market's event has changed", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
