@@ -130,3 +130,10 @@ export async function expectUsable(page: Page): Promise<void> {
   const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`);
   expect(found).to.deep.equal([]);
 }
+
+export async function expectOnFirstScreen(page: Page, text: string | RegExp): Promise<void> {
+  await says(page, text);
+  const { y, height } = (await page.getByText(text).first().boundingBox())!;
+
+  expect(y + height, String(text)).to.be.at.most(page.viewportSize()!.height);
+}

@@ -1,10 +1,9 @@
 import { expect } from "chai";
 import { toBeHex } from "ethers";
-import type { Page } from "playwright-core";
 import type { PageInput } from "../../committee/page/listener.ts";
 import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers, someLosses } from "./aDashboard.ts";
 import type { Changes } from "./aDashboard.ts";
-import { LOOKS, expectUsable, says, textOf, visit } from "./browser.ts";
+import { LOOKS, expectOnFirstScreen, expectUsable, says, textOf, visit } from "./browser.ts";
 
 const HOUR = 3_600;
 
@@ -21,13 +20,6 @@ function createRoutes(changes: Changes): PageInput["routes"] {
     "/api/history": () => Promise.resolve(past),
     "/api/prices": () => Promise.resolve(past),
   };
-}
-
-async function expectOnFirstScreen(page: Page, text: string): Promise<void> {
-  await says(page, text);
-  const { y, height } = (await page.getByText(text).first().boundingBox())!;
-
-  expect(y + height, text).to.be.at.most(page.viewportSize()!.height);
 }
 
 describe("The tab Markets", () => {
@@ -81,6 +73,30 @@ describe("The tab Markets", () => {
       await page.getByText("hour by hour").click();
       await says(page, "no measured saving");
       await expectUsable(page);
+    });
+  });
+
+  it("shows a lowered LTV's latest step beside its first, each with its own transaction", () => {
+    const aStep = (secondsAgo: number, action: string) =>
+      anEntry(secondsAgo, { by: "steward", action, reason: "" });
+    const cause = aStep(5 * HOUR, "Lowered it to 79.0 %.");
+    const latest = aStep(2 * HOUR, "Lowered it to 76.0 %.");
+    const timeline = { restrictions: [{ ...cut, cause, latest }], entries: [] };
+
+    return visit({ path: "markets", routes: createRoutes({ timeline }) }, async (page) => {
+      await says(page, "Latest step");
+      const text = (await page.getByRole("listitem").filter({ hasText: "Latest step" }).textContent())!;
+      const parts = [
+        /Latest step, 2\shours ago: Lowered it to 76/,
+        latest.txHash,
+        /First step: Lowered it to 79/,
+        cause.txHash,
+      ];
+      const places = parts.map((part) => text.search(part!));
+
+      expect(places, text)
+        .to.deep.equal(places.toSorted((a, b) => a - b))
+        .and.not.include(-1);
     });
   });
 

@@ -23,7 +23,7 @@ export function check(topic: string, claim: Claim, truths: readonly Claim[], rea
 const formatVotes = (votes: number): string => votes.toLocaleString("en-US");
 
 /** "9 Mar, 23:30". */
-function formatTime(time: number): string {
+export function formatTime(time: number): string {
   const [, day, month, , clock = ""] = new Date(time * 1_000).toUTCString().split(" ");
 
   // British English has one month of four letters.

@@ -28,6 +28,9 @@ export interface Contracts {
   readonly timelock: ContractOf<"TimelockController">;
   readonly conditionAddress: string;
   readonly pool: ContractOf<"PoolInstance">;
+  readonly configurator: ContractOf<"PoolConfiguratorInstance">;
+  readonly committee: ContractOf<"Committee">;
+  readonly ledger: ContractOf<"SkillLedger">;
   readonly oracle: ContractOf<"AaveOracle">;
   readonly deleverager: ContractOf<"Deleverager">;
   /** The visitor's loan has WETH as its only collateral, and USDC as its only debt. */
@@ -56,6 +59,9 @@ export async function connectContracts({ rpcUrl, recordFile }: Dev): Promise<Con
     timelock: plan.at("TimelockController", findAddress("TimelockController")),
     conditionAddress: findAddress("ScoreCondition"),
     pool,
+    configurator: plan.at("PoolConfiguratorInstance", await addresses.getPoolConfigurator()),
+    committee: plan.at("Committee", findAddress("Committee")),
+    ledger: plan.at("SkillLedger", findAddress("SkillLedger")),
     oracle: plan.at("AaveOracle", await addresses.getPriceOracle()),
     deleverager: plan.at("Deleverager", findAddress("Deleverager")),
     collateralToken: plan.at("DemoToken", await pool.getReserveAToken(record.markets["WETH"]!.asset)),

@@ -12,6 +12,8 @@ import type { Contracts } from "./contracts.ts";
 import type { Facts, VoteFacts } from "./facts.ts";
 import { compareLosses, readLossFacts } from "./losses.ts";
 import { comparePool, compareReserve, readPoolFacts } from "./pool.ts";
+import { compareRecord } from "./record.ts";
+import { compareActions } from "./timeline.ts";
 
 /** Each open tab costs the nodes' machine some work. Later proposals are seen on their cards. */
 const MOST_VOTE_TABS = 5;
@@ -54,6 +56,8 @@ export class OpenTabs {
       ...(await this.#compareVotePages(facts)),
       ...(await this.#compareMarkets(facts)),
       ...(await this.#compareLoan(facts)),
+      ...label("The timeline", await compareActions(await this.#findTab("markets"), this.#contracts)),
+      ...label("Record", await compareRecord(await this.#findTab("record"), this.#contracts)),
       ...this.#scriptErrors,
     ];
   }
