@@ -15,6 +15,9 @@ import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
 
+/** Of WETH in the example's parameters. */
+const FIRST_BAND_BPS = 8_61;
+
 for (const kind of VENUS_KINDS) {
   const connection = await network.create(VENUS_NETWORK);
   const { ethers, networkHelpers } = connection;
@@ -156,11 +159,15 @@ for (const kind of VENUS_KINDS) {
         async () => (await oracle.score(markets["WETH"]!.marketId)).record.contributors === 5n,
       );
       await committee.mine();
-      expect((await readRatios())[0]).to.equal(toRatio(0.805));
+
+      // A calm score depends on how near the weekend is, and may reach the first band, which trims the factor to 80.33 %.
+      const { score } = (await oracle.score(markets["WETH"]!.marketId)).record;
+      const calmFactor = toRatio(score < FIRST_BAND_BPS ? 0.805 : 0.8033);
+      expect((await readRatios())[0]).to.be.within(calmFactor, toRatio(0.805));
 
       await weth.setPrice(1_600);
       await beginRound();
-      await eventually("a lower factor", async () => (await readRatios())[0]! < toRatio(0.805));
+      await eventually("a lower factor", async () => (await readRatios())[0]! < calmFactor);
 
       expect((await readRatios())[1]).to.equal(toRatio(0.83));
     });

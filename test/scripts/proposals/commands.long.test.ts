@@ -263,6 +263,37 @@ describe("The commands about proposals", function () {
       expect((await aave.dataProvider.getReserveConfigurationData(weth)).reserveFactor).to.equal(20_00n);
     });
 
+    it("adds the calls of a file after those of the lines, and refuses a file of another chain", async () => {
+      const { aave, weth, governor, folder } = world;
+      const pasted = {
+        to: aave.configurator.target,
+        data: call("setSupplyCap(address,uint256)", weth, 900_000),
+      };
+      const proposeWith = (file: object) =>
+        propose(
+          "weth reserve factor to 20%",
+          "--governor",
+          governor,
+          "--out",
+          "both",
+          "--calls",
+          world.write("more.json", file),
+        );
+
+      const { code, stdout, stderr } = await proposeWith([pasted]);
+      expect(code, stderr).to.equal(0);
+      expect(stdout).to.match(/share of the interest of WETH[^]*supply cap of WETH/);
+
+      const { calls } = JSON.parse(readFileSync(join(folder, "both/calls.json"), "utf8")) as {
+        calls: { data: string }[];
+      };
+      expect(calls.map(({ data }) => data === pasted.data)).to.deep.equal([false, true]);
+
+      const refused = await proposeWith({ chainId: "1", transactions: [{ ...pasted, value: "0" }] });
+      expect(refused.code).to.equal(1);
+      expect(refused.stderr).to.contain("is for chain 1");
+    });
+
     it("sends nothing that the review warns of, that reverts, or that it does not understand", async () => {
       const words = ["--governor", world.governor, "--key", world.key, "--send"];
       const cases = [

@@ -88,6 +88,25 @@ describe("Venus with pivots, on a chain like BNB Chain behind a free endpoint", 
     expect(drills.rungs.notes?.join()).to.contain("the drill opened its own");
   });
 
+  it("rehearses on the listed borrowers' loans without any logs, and first says what the endpoint can do", async () => {
+    const { place, fork } = await open({ logBlocks: 0 });
+    const borrowers = (await pool.connection.ethers.getSigners()).slice(1, 6);
+    writeFileSync(join(place.folder, "borrowers.txt"), borrowers.map(({ address }) => address).join("\n"));
+
+    const { code, stdout, stderr } = await place.run(
+      "rehearse",
+      ...fork,
+      "--borrowers",
+      "borrowers.txt",
+      "--drill",
+      "rungs",
+    );
+
+    expect(code, stderr).to.equal(0);
+    expect(stderr).to.match(/The endpoint keeps old state[^]*up to 2,000 requests[^]*5 listed accounts/);
+    expect(stdout).to.not.match(/opened its own|of the pool's debt/);
+  });
+
   it("ends with the way out if the quota is spent, and last says how to report that", async () => {
     const ofAssess = await open({ quota: 40 });
     const assessed = await ofAssess.place.run("assess", "--rpc", ofAssess.endpoint.url, ...pool.options);
