@@ -48,7 +48,7 @@ const Item = ({
       {cause?.txHash != null && <TransactionLink chainId={chainId} txHash={cause.txHash} />}
       {canPropose === true && proposal && (
         <ProposeLink proposal={proposal}>
-          Propose to {proposal.calls === undefined ? "resume" : "start it again"}
+          Propose to {proposal.calls === undefined ? "resume" : "let the score decide"}
         </ProposeLink>
       )}
     </div>

@@ -200,7 +200,6 @@ export const rebalancerAbi = new Abi([
   "function rebalance(bytes32[] edgeIds)",
   "function rebalanceUpTo(bytes32 edgeId, uint256 maxShares)",
   "function setEdge((address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove) edge) returns (bytes32 edgeId)",
-  "function setTotalCap(uint128 newDailyCap)",
   "function stateOf(bytes32 edgeId) view returns ((bool enabled, uint64 lastRound, uint8 highRow, uint8 calmRow, uint256 outstanding, uint256 leftToday))",
   "function totalCap() view returns (uint128 dailyCap, uint256 leftToday)",
   "function treasury() view returns (address)",

@@ -1,111 +1,172 @@
-// The proposals with which the DAO lets an incentive gate or an edge of the treasury act again.
-import { MaxUint256 } from "ethers";
+// The proposals with which the DAO lets an incentive gate or an edge of the treasury act again. One is offered only if the
+// DAO's vote alone can execute it, and if it needs no value that the chain does not have.
+import { MaxUint256, id, keccak256 } from "ethers";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
-import { readOptionalView, readOptionalViews, readViews } from "../../chain/views.ts";
-import { distributorAbi, formatTokens } from "../../drafts/funds.ts";
+import { readMany, readOptionalView, readOptionalViews, readViews } from "../../chain/views.ts";
+import { distributorAbi } from "../../drafts/funds.ts";
 import type { Rewards, Token } from "../../drafts/funds.ts";
 import { findUnapproved } from "../../jobs/hooks/funds/obstacles.ts";
 import type { Read } from "../../jobs/hooks/funds/obstacles.ts";
-import { gateAbi, rebalancerAbi, stakingGateAbi } from "../../lib/abi.ts";
+import { gateAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../lib/abi.ts";
+import { Abi } from "../../lib/calls.ts";
 import type { Call } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
+import { trueOf } from "../../lib/words.ts";
+import { askAt, readKind } from "../../proposals/chain/governors/table.ts";
 import type { SuggestedProposal } from "./types.ts";
 
-/** A call, and what the proposer should know of it. */
-type Remedy = readonly [call: Call, note: string];
+export interface Proposing {
+  /** The one that the form begins with. */
+  readonly governor: Hex | undefined;
+  readonly at: PinnedReader;
+}
 
-const toProposal = (title: string, remedies: readonly Remedy[]): SuggestedProposal => ({
-  title,
-  lines: [],
-  calls: JSON.stringify(remedies.map(([{ target, data }]) => ({ to: target, data }))),
-  notes: remedies.map(([, note]) => note),
-});
+const CONFIGURATOR_ROLE = id("CONFIGURATOR_ROLE");
 
-/** Undefined where another gate has taken over, because this one must not take the rewards back from its successor. */
+const accessAbi = new Abi([
+  "function owner() view returns (address)",
+  "function hasRole(bytes32 role, address account) view returns (bool)",
+]);
+
+const toFile = (calls: readonly Call[]): string =>
+  JSON.stringify(calls.map(({ target, data }) => ({ to: target, data })));
+
+/** The account that makes a proposal's calls. */
+async function findExecutor({ governor, at }: Proposing): Promise<Hex | undefined> {
+  if (governor === undefined) return undefined;
+
+  const kind = await readKind(governor, askAt(at));
+  const [timelock] = await kind.readTimelocks(governor, askAt(at));
+  return timelock ?? governor;
+}
+
+/** The market's event as the oracle encodes it; null once the market is removed. */
+async function readEvent(oracle: Hex, marketId: Hex, at: PinnedReader): Promise<string | null> {
+  const [event = null] = await readMany([oracleAbi.at(oracle).marketOf(marketId)], at);
+
+  return event;
+}
+
+/** Whether the gate would stop the rewards at a high score, once it is their admin. */
+async function wouldFollow(address: Hex, { admin, paidRate }: Rewards, at: PinnedReader): Promise<boolean> {
+  const gate = gateAbi.at(address);
+  const [oracle, marketId, eventHash, isSuspended] = await readViews(
+    [gate.oracle(), gate.marketId(), gate.eventHash(), gate.suspended()],
+    at,
+  );
+  const event = await readEvent(oracle, marketId, at);
+  const isReplaced = (await readOptionalView(gateAbi.at(admin).word(), at)) !== null;
+
+  // A suspended gate does not stop a rate that another admin has set since.
+  const missesRate = isSuspended && (paidRate ?? 0n) > 0n;
+  return event !== null && keccak256(event) === eventHash && !isReplaced && !missesRate;
+}
+
 export async function suggestAppointment(
   gate: Hex,
-  { name, token, admin }: Rewards,
-  at: PinnedReader,
+  rewards: Rewards,
+  proposing: Proposing,
 ): Promise<SuggestedProposal | undefined> {
-  const [manager, distributor, wordOfAdmin] = await readOptionalViews(
-    [gateAbi.at(gate).emissionManager(), stakingGateAbi.at(gate).distributor(), gateAbi.at(admin).word()],
+  const { name, token, admin } = rewards;
+  const { at } = proposing;
+  const [manager, distributor] = await readOptionalViews(
+    [gateAbi.at(gate).emissionManager(), stakingGateAbi.at(gate).distributor()],
     at,
   );
   const call =
     manager === null
       ? distributor && distributorAbi.at(distributor).setRewardsDistribution(gate)
       : distributorAbi.at(manager).setEmissionAdmin(token.address, gate);
-  if (call === null || wordOfAdmin !== null) return undefined;
+  if (call === null || !(await wouldFollow(gate, rewards, at))) return undefined;
 
-  const note = `This makes the gate the admin of these rewards, in the place of ${admin}. Only the owner of ${call.target} may do that.`;
-  return toProposal(`Let the ${name} follow the score again`, [[call, note]]);
+  const owner = await readOptionalView(accessAbi.at(call.target).owner(), at);
+  if (owner !== (await findExecutor(proposing))) return undefined;
+
+  const note =
+    manager === null
+      ? `The gate takes the place of ${admin}, which can then begin no more periods.`
+      : `The gate becomes the only emission admin of ${token.symbol}, for all assets. ${admin} can then no longer change that token's other emissions or their end.`;
+  return { title: `Let the ${name} follow the score`, lines: [], calls: toFile([call]), notes: [note] };
 }
 
-/** A decoded struct is a list, and a spread would lose the names of its fields. */
-const toFields = <Struct extends object>(struct: Struct): Struct =>
-  Object.fromEntries(
-    Object.getOwnPropertyNames(struct).map((name) => [name, Reflect.get(struct, name)]),
-  ) as Struct;
-
-async function listApprovals(address: Hex, holder: Hex, vaults: readonly [Hex, Hex], at: PinnedReader) {
-  const rebalancer = rebalancerAbi.at(address);
+/** The vaults that the rebalancer has dropped, and those whose shares the holder has not approved. */
+async function listUnapproved(
+  address: Hex,
+  holder: Hex,
+  [from, refuge]: readonly [Hex, Hex],
+  at: PinnedReader,
+) {
   const read: Read = (views) => readOptionalViews(views, at);
-  const remedies: Remedy[] = [];
+  const dropped: Hex[] = [];
+  const withheld: Hex[] = [];
 
-  for (const [source, sink] of [vaults, [vaults[1], vaults[0]]] as const) {
-    if ((await readOptionalView(rebalancer.isApproved(source), at)) === false)
-      remedies.push([
-        rebalancer.approveVault(source),
-        `The vault ${source} was dropped. Find out why, before you approve it again.`,
-      ]);
-
-    if ((await findUnapproved({ source, sink, holder }, address, read)) !== undefined)
-      remedies.push([
-        tokenAbi.at(source).approve(address, MaxUint256),
-        `This lets the rebalancer move all shares of ${source}. Only their holder, ${holder}, may do that.`,
-      ]);
+  for (const [source, sink] of [
+    [from, refuge],
+    [refuge, from],
+  ] as const) {
+    if ((await readOptionalView(rebalancerAbi.at(address).isApproved(source), at)) === false)
+      dropped.push(source);
+    if ((await findUnapproved({ source, sink, holder }, address, read)) !== undefined) withheld.push(source);
   }
 
-  return remedies;
+  return { dropped, withheld };
 }
 
-/** Undefined where no call of the DAO helps, as with a vault's own limits. */
+/** The contract does not keep the earlier value of a lowered cap, so only `deploy` can restore one. */
 export async function suggestRestart(
   address: Hex,
   edgeId: Hex,
-  token: Token,
-  at: PinnedReader,
+  { symbol }: Token,
+  proposing: Proposing,
 ): Promise<SuggestedProposal | undefined> {
+  const { at } = proposing;
   const rebalancer = rebalancerAbi.at(address);
-  const [[edge, { enabled }, total, holder], hasEvent] = await Promise.all([
-    readViews(
-      [rebalancer.edgeOf(edgeId), rebalancer.stateOf(edgeId), rebalancer.totalCap(), rebalancer.treasury()],
-      at,
-    ),
-    readOptionalView(rebalancer.hasEvent(edgeId), at),
-  ]);
-  const remedies = await listApprovals(address, holder, [edge.from, edge.refuge], at);
+  const [edge, { enabled }, total, holder, oracle] = await readViews(
+    [
+      rebalancer.edgeOf(edgeId),
+      rebalancer.stateOf(edgeId),
+      rebalancer.totalCap(),
+      rebalancer.treasury(),
+      rebalancer.oracle(),
+    ],
+    at,
+  );
+  const executor = await findExecutor(proposing);
+  const isCapped = edge.dailyCap < edge.minMove || total.dailyCap < edge.minMove;
+  if (executor === undefined || isCapped || (await readEvent(oracle, edge.marketId, at)) === null)
+    return undefined;
 
-  // The contract keeps no earlier cap, so the one that was lowered becomes equal to the other.
-  const { minMove } = edge;
-  const cap = [edge.dailyCap, total.dailyCap].find((one) => one >= minMove) ?? minMove;
-  const describeCap = (whose: string): string =>
-    `This raises the daily cap of ${whose} to ${formatTokens(cap, token)}, which need not be its earlier value. For another cap, run deploy with the parameters.`;
+  const [hasEvent, mayConfigure] = await readOptionalViews(
+    [rebalancer.hasEvent(edgeId), accessAbi.at(address).hasRole(CONFIGURATOR_ROLE, executor)],
+    at,
+  );
+  const { dropped, withheld } = await listUnapproved(address, holder, [edge.from, edge.refuge], at);
+  const settings = [
+    ...dropped.map((vault) => rebalancer.approveVault(vault)),
+    ...(!enabled || hasEvent === false ? [rebalancer.setEdge(edge)] : []),
+  ];
+  const approvals = withheld.map((vault) => tokenAbi.at(vault).approve(address, MaxUint256));
 
-  if (total.dailyCap < minMove) remedies.push([rebalancer.setTotalCap(cap), describeCap("all edges")]);
+  const mayExecute =
+    (settings.length === 0 || mayConfigure === true) && (approvals.length === 0 || executor === holder);
+  if (!mayExecute || settings.length + approvals.length === 0) return undefined;
 
-  const setEdge = rebalancer.setEdge({ ...toFields(edge), dailyCap: cap });
-  if (edge.dailyCap < minMove) remedies.push([setEdge, describeCap("this edge")]);
-  else if (hasEvent === false)
-    remedies.push([
-      setEdge,
-      "The edge will follow its market's present event. Check that its levels still fit.",
-    ]);
-  else if (!enabled)
-    remedies.push([setEdge, "The edge was halted. Find out why, before you start it again."]);
-
-  return remedies.length === 0
-    ? undefined
-    : toProposal(`Let the score move the treasury's ${token.symbol} again`, remedies);
+  return {
+    title: `Let the score move the treasury's ${symbol} again`,
+    lines: [],
+    calls: toFile([...settings, ...approvals]),
+    notes: trueOf([
+      ...dropped.map(
+        (vault) =>
+          `The vault ${vault} was dropped: find out why. Once it is approved, every edge may move funds into it again.`,
+      ),
+      !enabled && "The edge was halted: find out why. In calm, it will bring the funds back from the refuge.",
+      hasEvent === false &&
+        "The edge will follow its market's present event: check that its levels still fit.",
+      ...withheld.map(
+        (vault) => `The rebalancer will be allowed to move all of the treasury's shares of ${vault}.`,
+      ),
+    ]),
+  };
 }

@@ -11,6 +11,7 @@ import { percent, sentence } from "../../lib/words.ts";
 import type { DraftDeps } from "./draft.ts";
 import { BACK, OUT, findToken, nameScore } from "./fund-entries.ts";
 import { suggestAppointment, suggestRestart } from "./fund-remedies.ts";
+import type { Proposing } from "./fund-remedies.ts";
 import { nameSetting } from "./rows.ts";
 import type { Tables } from "./rows.ts";
 import type { TimelineConfig } from "./sources.ts";
@@ -18,6 +19,12 @@ import type { FundState } from "./types.ts";
 
 /** `setting` names the timeline's value whose last change is the cause. */
 export type FundReading = Omit<FundState, "cause"> & { readonly setting?: string };
+
+type FundDeps = DraftDeps & Proposing;
+
+/** Where no button is offered. */
+const SEE_CHECK =
+  "The command check compares it with the parameters, and deploy writes the calls for what differs.";
 
 const countRounds = (rounds: bigint): string => (rounds === 1n ? "one round" : `${rounds} rounds in a row`);
 
@@ -28,7 +35,7 @@ async function readGate(
   address: Hex,
   listed: readonly Hex[],
   tables: Tables,
-  deps: DraftDeps,
+  deps: FundDeps,
 ): Promise<FundReading | null> {
   const gate = gateAbi.at(address);
   const [rewards, [rate, isSuspended, calmRounds, dwell, word, policy, marketId]] = await Promise.all([
@@ -62,16 +69,14 @@ async function readGate(
     ending,
   });
 
+  if (paidRate !== null && hasEnded) return describe(`ended on ${formatDay(endsAt)}`, false, "");
+
   if (admin !== address) {
-    const proposal = await suggestAppointment(address, rewards, deps.at);
-    const ending =
-      proposal === undefined
-        ? "Another gate is their admin, and this node does not follow it."
-        : "The gate is not their admin. Their owner can make it that.";
+    const proposal = await suggestAppointment(address, rewards, deps);
+    const ending = `The gate is not their admin. ${proposal === undefined ? SEE_CHECK : "The DAO can make it that."}`;
 
     return { ...describe("do not follow the score", true, ending), ...(proposal && { proposal }) };
   }
-  if (paidRate !== null && hasEnded) return describe(`ended on ${formatDay(endsAt)}`, false, "");
 
   // A staking contract pays its present period to the end, and Aave's controller may have got a rate from another admin.
   const stillPaid =
@@ -125,7 +130,7 @@ const WAITS = new Map<bigint, string>([
   [REASON.noReference, "a move is due, but a vault has not told what its shares are worth"],
 ]);
 
-async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<FundReading> {
+async function readEdge(address: Hex, edgeId: Hex, deps: FundDeps): Promise<FundReading> {
   const { at } = deps;
   const rebalancer = rebalancerAbi.at(address);
   const [edge, state, { direction, reason }, holder, asset] = await readViews(
@@ -174,13 +179,14 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
 
   const obstacles = await listObstacles(address, edgeId, (views) => readOptionalViews(views, at));
   const troubles = [WAITS.get(reason) ?? overdue ?? [], obstacles].flat();
-  const proposal = obstacles.length === 0 ? undefined : await suggestRestart(address, edgeId, token, at);
+  const proposal = obstacles.length === 0 ? undefined : await suggestRestart(address, edgeId, token, deps);
+  const advice = obstacles.length > 0 && proposal === undefined ? [SEE_CHECK] : [];
 
   return {
     kind: "treasury",
     title: `The treasury has ${formatTokens(from.assets, token)} in ${from.name}, and ${formatTokens(refuge.assets, token)} in the refuge ${refuge.name}`,
     isUnusual: isInRefuge || troubles.length > 0,
-    ending: `${troubles.length === 0 ? rule : troubles.map(sentence).join(" ")} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
+    ending: `${troubles.length === 0 ? rule : [...troubles.map(sentence), ...advice].join(" ")} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
     ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
     ...(proposal && { proposal }),
   };
@@ -188,10 +194,11 @@ async function readEdge(address: Hex, edgeId: Hex, deps: DraftDeps): Promise<Fun
 
 /** One that cannot be read says so, and hides no other. */
 export async function readFunds(
-  { hooks }: TimelineConfig,
+  { hooks, proposals }: TimelineConfig,
   tables: Tables,
-  deps: DraftDeps,
+  pinned: DraftDeps,
 ): Promise<FundReading[]> {
+  const deps = { ...pinned, governor: proposals?.governors[0]?.governor };
   const orUnread = (
     reading: Promise<FundReading | null>,
     kind: FundState["kind"],

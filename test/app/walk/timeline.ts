@@ -8,6 +8,10 @@ import { readMarket } from "./facts.ts";
 
 const HOUR_S = 3_600;
 
+/** Of a row whose transaction has changed the pool. Other words would pass unread. */
+const KNOWN_WORDS =
+  /Froze|Unfroze|LTV\)? of|cap of|reserve factor|share of the interest|[Bb]orrowing|loans against/;
+
 interface Row {
   readonly when: string;
   readonly action: string;
@@ -63,6 +67,8 @@ async function compareRow({ when, action }: Row, receipt: TransactionReceipt, co
   if (action.startsWith("Wrote off")) return checkEvent("DeficitCreated");
 
   const found = check("time", when.replace(/ \d{4}/, "").split(" UTC")[0]!, [formatTime(timestamp)]);
+  const isOfPool = receipt.logs.some(({ address }) => address === contracts.configurator.target);
+  if (isOfPool && !KNOWN_WORDS.test(action)) found.push("the walk does not know these words");
   if (action.startsWith("Repaid")) found.push(...checkEvent("Deleveraged"));
 
   for (const [, verb, symbol] of action.matchAll(/\b(Froze|Unfroze) (\w+)/g))

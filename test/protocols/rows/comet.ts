@@ -1,3 +1,4 @@
+import { expect } from "chai";
 import type { Result } from "ethers";
 import { cometConfiguration } from "../../fixtures/adapters/cometWorld.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
@@ -82,7 +83,8 @@ export const openComet =
 
         return async () => {
           await wbtc.setPrice(0.9 * wbtc.usd);
-          await succeeds(wbtc.liquidate(account));
+          if (await comet.isAbsorbPaused()) expect(await succeeds(wbtc.liquidate(account))).to.equal(false);
+          else await wbtc.liquidate(account);
 
           const creditUsd = Math.floor(Number(await comet.baseOf(account)) / 1e6);
           return creditUsd > 0 && (await succeeds(wbtc.borrow(account, creditUsd))) ? creditUsd : 0;

@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { MaxUint256, toBeHex } from "ethers";
-import type { Signer } from "ethers";
 import { network } from "hardhat";
 import { parseDraftFile } from "../../../../committee/drafts/file/draft-file.ts";
 import { callFunds } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
@@ -19,6 +18,7 @@ import {
   deployStakingIncentives,
 } from "../../../fixtures/deployIncentives.ts";
 import { HOUR, POLICY, UNIT, deployRebalancer } from "../../../fixtures/deployRebalancer.ts";
+import type { Account } from "../../../protocols/row.ts";
 import { aTimelineReader } from "../../page/timeline/aTimelineReader.ts";
 
 const connection = await network.create();
@@ -63,8 +63,11 @@ async function aRoundOf(contracts: FundContracts, ...scores: readonly Score[]) {
   };
 }
 
-async function readMarkets(hooks: FundContracts) {
-  const timeline = await aTimelineReader(connection, { hooks });
+/** @param dao stands in for a governor without a timelock, which makes its proposals' calls itself */
+async function readMarkets(hooks: FundContracts, dao?: Account) {
+  const governors =
+    dao === undefined ? [] : [{ governor: lowerHex(dao.address), name: "Harbour", fromBlock: 0 }];
+  const timeline = await aTimelineReader(connection, { hooks, proposals: { governors } });
   await timeline.read();
   await eventually("the funds", async () => (await timeline.ask()).funds != null);
 
@@ -73,17 +76,19 @@ async function readMarkets(hooks: FundContracts) {
   return funds!;
 }
 
-/** Sends the calls behind the button on Markets, read as the form reads them. Each is made by whoever may. */
-async function pressButton(
-  hooks: FundContracts,
-  findSender: (target: string) => Pick<Signer, "sendTransaction">,
-) {
-  const { proposal } = (await readMarkets(hooks))[0]!;
+/** The DAO makes the calls behind the button on Markets, read as the form reads them. Resolves with the notes. */
+async function pressButton(hooks: FundContracts, dao: Account): Promise<string> {
+  const { proposal } = (await readMarkets(hooks, dao))[0]!;
   const { actions } = parseDraftFile(parseJsonFile(proposal!.calls!, "The calls"));
-  expect(proposal!.notes).to.have.length(actions.length);
 
-  for (const { target, calldata } of actions)
-    await findSender(target).sendTransaction({ to: target, data: calldata });
+  for (const { target, calldata } of actions) await dao.sendTransaction({ to: target, data: calldata });
+  return proposal!.notes!.join(" ");
+}
+
+async function expectNoButton(hooks: FundContracts, dao: Account): Promise<void> {
+  const { isUnusual, ending, proposal } = (await readMarkets(hooks, dao))[0]!;
+
+  expect([isUnusual, ending.includes("The command check"), proposal]).to.deep.equal([true, true, undefined]);
 }
 
 const expectBilled = ([gas]: readonly number[], billed: number): void => {
@@ -152,19 +157,39 @@ describe("The nodes' calls of an incentive gate", () => {
 
     for (const { gate, score } of [aave, staking]) {
       const hooks = { incentives: [addressOf(gate)] };
-      await pressButton(hooks, () => owner);
+      await expectNoButton(hooks, await ethers.provider.getSigner(9));
+      expect(await pressButton(hooks, owner)).to.contain(lowerHex(aave.dao.address));
 
       expect(await (await aRoundOf(hooks, score))(HIGH)).to.deep.include({ acts: ["follow"], problems: [] });
     }
   });
 
-  it("get no button that would take the rewards from a later gate", async () => {
-    const { gate, manager, reward } = await deployAaveIncentives(connection);
-    await manager.setEmissionAdmin(reward, (await deployAaveIncentives(connection)).gate);
+  type Incentives = Awaited<ReturnType<typeof deployAaveIncentives>>;
+  const UNFIT_GATES: Readonly<Record<string, (world: Incentives, owner: Account) => Promise<unknown>>> = {
+    "a later gate has taken over": async ({ manager, reward }) =>
+      manager.setEmissionAdmin(reward, (await deployAaveIncentives(connection)).gate),
 
-    const { ending, proposal } = (await readMarkets({ incentives: [addressOf(gate)] }))[0]!;
-    expect([ending.startsWith("Another gate"), proposal]).to.deep.equal([true, undefined]);
-  });
+    async "its market has another event"({ manager, reward, scripted, market }, owner) {
+      await manager.setEmissionAdmin(reward, owner);
+      await scripted.list({ ...market, horizon: 72 * HOUR });
+    },
+
+    async "it is suspended while another admin pays"({ gate, manager, reward, asset, score }, owner) {
+      await score(HIGH);
+      await gate.follow();
+      await manager.setEmissionAdmin(reward, owner);
+      await manager.setEmissionPerSecond(asset, [reward], [EMISSION]);
+    },
+  };
+
+  for (const [why, spoil] of Object.entries(UNFIT_GATES))
+    it(`get no button that appoints a gate which would not follow the score: ${why}`, async () => {
+      const world = await deployAaveIncentives(connection);
+      const owner = await ethers.provider.getSigner();
+      await spoil(world, owner);
+
+      await expectNoButton({ incentives: [addressOf(world.gate)] }, owner);
+    });
 
   it("are missed aloud, already in calm, once the gate's market has another event", async () => {
     const { gate, score, scripted, market } = await deployAaveIncentives(connection);
@@ -276,32 +301,47 @@ describe("The nodes' calls of the treasury", () => {
         );
       });
 
-  const OF_THE_DAO = Object.entries(OBSTACLES).slice(4);
+  /** Those that a vote can end, each with the words of its note. */
+  const NOTES = {
+    "moves are halted": "was halted",
+    "no longer approved": "was dropped",
+    "its shares of the normal vault": "all of the treasury's shares",
+    "shares of the refuge": "all of the treasury's shares",
+    "has another event": "present event",
+  };
 
-  for (const obstacles of [...OF_THE_DAO.map((one) => [one]), OF_THE_DAO])
-    it(`go on once the DAO has pressed the button on Markets: "${obstacles.map(([words]) => words).join('", "')}"`, async () => {
-      const treasury = await deployRebalancer(connection, { canFail: false });
-      const hooks = { treasury: [listEdge(treasury)] };
+  /** The treasury's holder may also set the edges, as our governor's timelock may. Its vault has earned interest. */
+  async function hinderOwnTreasury(obstacles: readonly string[]) {
+    const treasury = await deployRebalancer(connection, { canFail: false });
+    await treasury.asDao.grantRole(await treasury.asDao.CONFIGURATOR_ROLE(), treasury.treasury);
+    await treasury.token.mint(treasury.from, 37n * UNIT);
+    for (const words of obstacles) await OBSTACLES[words]!(treasury);
+
+    return { treasury, dao: treasury.treasury, hooks: { treasury: [listEdge(treasury)] } };
+  }
+
+  for (const cases of [...Object.entries(NOTES).map((one) => [one]), Object.entries(NOTES)]) {
+    const obstacles = cases.map(([words]) => words);
+
+    it(`go on under their old cap once the DAO has pressed the button: ${obstacles.join("; ")}`, async () => {
+      const { treasury, dao, hooks } = await hinderOwnTreasury(obstacles);
       const play = await aRoundOf(hooks, treasury.score);
-      const admin = await ethers.provider.getSigner();
-      for (const [, hinder] of obstacles) await hinder(treasury);
+      await expectNoButton(hooks, await ethers.provider.getSigner(9));
 
-      await pressButton(hooks, (target) =>
-        target === addressOf(treasury.rebalancer) ? admin : treasury.treasury,
-      );
+      const notes = await pressButton(hooks, dao);
+      for (const [, note] of cases) expect(notes).to.contain(note);
 
       for (const bps of [HIGH, HIGH]) expect((await play(bps)).problems).to.deep.equal([]);
-      expect(await treasury.refuge.totalAssets()).to.be.at.least(POLICY.minMove);
-      expect((await readMarkets(hooks))[0]!.proposal).to.equal(undefined);
+      expect(await treasury.refuge.totalAssets()).to.be.within(POLICY.dailyCap - UNIT, POLICY.dailyCap);
     });
+  }
 
-  it("get no button against a vault's own limit", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    await treasury.refuge.setLimits(0, 0);
+  for (const obstacle of ["a daily cap is below", "below the least move"])
+    it(`get no button that would have to invent a cap, also when they are halted: ${obstacle}`, async () => {
+      const { dao, hooks } = await hinderOwnTreasury(["moves are halted", obstacle]);
 
-    const { isUnusual, proposal } = (await readMarkets({ treasury: [listEdge(treasury)] }))[0]!;
-    expect([isUnusual, proposal]).to.deep.equal([true, undefined]);
-  });
+      await expectNoButton(hooks, dao);
+    });
 
   it("wait quietly for a first score, but are missed without any score once their market's event has changed", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
