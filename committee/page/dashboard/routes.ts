@@ -8,6 +8,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
 import type { AaveBook } from "../../pool/aave/accounts.ts";
+import { findWholeBook } from "../../pool/aave/loans.ts";
 import { usdOf } from "../../pool/dollar.ts";
 import { openPoolReading } from "../../pool/pools.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
@@ -148,7 +149,7 @@ function followPool(
       });
 
     priced = book.assets;
-    if (PROTOCOLS[protocol].hasAaveBook) aaveBook = book.sources.get(pool) as AaveBook | undefined;
+    if (PROTOCOLS[protocol].hasAaveBook) aaveBook = findWholeBook(book, pool) ?? undefined;
 
     // A node without a seat loads the simulation only if somebody opens Markets.
     const { summarizeLoans } = await import("./loans.ts");

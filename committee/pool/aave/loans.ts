@@ -11,7 +11,7 @@ import { AS_SAID } from "../last-prices.ts";
 import type { PriceOf } from "../last-prices.ts";
 import { AAVE_CALLS } from "../liquidators.ts";
 import { askOracle } from "../oracle-views.ts";
-import type { OpenPool, Survey } from "../reader.ts";
+import type { OpenPool, PoolBook, Survey } from "../reader.ts";
 import { followSource } from "../source.ts";
 import type { ValuedBook } from "../source.ts";
 
@@ -235,3 +235,7 @@ async function readEModes(
 
   return { eModes: new Map(eModes), ...(repriced.length > 0 && { repriced }) };
 }
+
+/** Null unless the loans add up to the pool's debt. What a change does to some loans says nothing of the others. */
+export const findWholeBook = ({ disagreeing, sources }: PoolBook, pool: Hex): AaveBook | null =>
+  disagreeing.includes(pool) ? null : ((sources.get(pool) as AaveBook | undefined) ?? null);

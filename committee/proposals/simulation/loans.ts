@@ -9,6 +9,7 @@ import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aav
 import type { PoolReader } from "../../pool/pools.ts";
 import { answersOf, withMuchGas } from "../../pool/probes.ts";
 import type { Ask, PoolTerms } from "../../pool/probes.ts";
+import { findWholeBook } from "../../pool/aave/loans.ts";
 import type { Simulation } from "../snapshot.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { NoSimulation, openRun } from "./run.ts";
@@ -63,7 +64,7 @@ export const createBookReader =
     });
   };
 
-/** Null for another protocol than Aave, and for a pool that cannot be read. */
+/** Null for another protocol than Aave, and for a pool whose loans cannot all be read. */
 async function bookOf(
   reader: Pick<PoolReader, "config" | "read">,
   block: Block,
@@ -71,7 +72,7 @@ async function bookOf(
 ): Promise<AaveBook | null> {
   if (!PROTOCOLS[reader.config.protocol].hasAaveBook) return null;
   const { book } = await reader.read(block, signal);
-  return (book?.sources.get(reader.config.pool) as AaveBook | undefined) ?? null;
+  return book && findWholeBook(book, reader.config.pool);
 }
 
 /** Values each loan by the pool's terms, modes and prices before and after the calls. Null if one of them cannot be read. */

@@ -14,7 +14,7 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
   });
 
   /** New LTV and threshold for WETH, proposed by whoever is the market's admin; in the test that makes calls by itself. */
-  const effectOf = async (ltv: number, threshold: number): Promise<LoansState | null> => {
+  const effectOf = async (ltv: number, threshold: number, isWhole = true): Promise<LoansState | null> => {
     const { connection, aave, rpc, read } = world;
     const [admin] = await connection.ethers.getSigners();
     const calldata = aave.configurator.interface.encodeFunctionData("configureReserveAsCollateral", [
@@ -37,7 +37,11 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
     const pool = lowerHex(await aave.pool.getAddress());
     const reader = {
       config: { pool, protocol: "aave" as const, fromBlock: 0, assets: {}, gasUsd: 10 },
-      read: async () => ({ config: reader.config, book: toPoolBook(pool, await read()), depthsUsd: [] }),
+      read: async () => ({
+        config: reader.config,
+        book: { ...toPoolBook(pool, await read()), disagreeing: isWhole ? [] : [pool] },
+        depthsUsd: [],
+      }),
     };
     const payload = { actions: [action], timelock: lowerHex(admin!.address), governor: pool };
     return effectOnLoans(payload, reader, block, {
@@ -50,6 +54,10 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
 
   it("finds nothing where the terms stay as they are", async () => {
     expect(await effectOf(80_00, 83_00)).to.include({ loans: 7, dueLoans: 0, dueUsd: 0, borrowableUsd: 0 });
+  });
+
+  it("gives no figure from loans that do not add up to the pool's debt", async () => {
+    expect(await effectOf(80_00, 83_00, false)).to.equal(null);
   });
 
   it("finds who could be liquidated at once, and how much less can be borrowed, as the market itself has it afterwards", async () => {
