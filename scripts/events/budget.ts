@@ -13,8 +13,8 @@ export interface Gap {
 
 /** A shorter search is over before anybody has read about it. */
 const FEW_REQUESTS = 25;
-/** Five minutes at a free key's pace. */
-const MOST_TO_CATCH_UP = 1_500;
+/** What a user can wait for: five minutes at a free key's pace. */
+export const PROMPT_REQUESTS = 1_500;
 
 export class SearchBudget {
   readonly #requests: number | undefined;
@@ -45,7 +45,7 @@ export class SearchBudget {
 
   /** Whether the blocks since the last run are searched besides the usual budget. Otherwise no run would get further back. */
   catchesUp(blocks: number): boolean {
-    return this.#requests === undefined && this.#estimate(blocks) <= MOST_TO_CATCH_UP;
+    return this.#requests === undefined && this.#estimate(blocks) <= PROMPT_REQUESTS;
   }
 
   allowsRequest(blocksLeft: number): boolean {
@@ -69,7 +69,7 @@ export class SearchBudget {
     const limit = this.#chooseLimit(blocksLeft);
     const catchingUp =
       isFree && this.#requests === undefined
-        ? `, and with up to ${count(MOST_TO_CATCH_UP)} more for those since the last run`
+        ? `, and with up to ${count(PROMPT_REQUESTS)} more for those since the last run`
         : "";
     this.#hasTold = true;
 

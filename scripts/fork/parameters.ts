@@ -103,6 +103,9 @@ export async function findParameters(
   return parameters;
 }
 
+/** Of what the draft prints. Its advice on the next steps is for a real deployment. */
+const WORTH_TELLING = /^(Bad ticks|It leaves out)/;
+
 async function draft(
   { pool, governor, feed, second }: ForkOptions,
   source: Source,
@@ -115,7 +118,15 @@ async function draft(
   try {
     say("Drafting the parameters.");
     if (governor !== undefined)
-      await runBreakwater(["draft", ...rpc, "--governor", getAddress(governor), "--out", "gate.json"]);
+      await runBreakwater([
+        "draft",
+        ...rpc,
+        "--governor",
+        getAddress(governor),
+        "--out",
+        "gate.json",
+        "--skip-past",
+      ]);
     if (pool === undefined) {
       renameSync("gate.json", path);
       return;
@@ -125,7 +136,8 @@ async function draft(
       given.flatMap(({ asset = "", value }) => [`--${name}`, `${asset}=${value}`]),
     );
     const words = ["assess", ...rpc, "--pool", pool, "--parameters", "pool.json", ...settings];
-    await runBreakwater(words, { showsProgress: true });
+    const text = await runBreakwater(words, { showsProgress: true });
+    for (const line of text.split("\n")) if (WORTH_TELLING.test(line)) say(line);
 
     const fromBlock = source.block.number < SHORT_CHAIN_BLOCKS ? 0 : undefined;
     const canceller = governor && { ...readDraft("gate.json")["canceller"], fromBlock };

@@ -16,7 +16,7 @@ import { findFirstBlock } from "./first-block.ts";
 import type { KnownPool } from "./protocol.ts";
 import { USUAL_BUDGET } from "./options.ts";
 import type { SearchOptions } from "./options.ts";
-import { chooseBudget, createTeller, planSearch, readLogSpan } from "./search.ts";
+import { chooseBudget, createTeller, planSearch, requireLogSpan } from "./search.ts";
 
 /** Readings in a row that may fail without having found anything new. */
 const TRIES = 2;
@@ -123,9 +123,7 @@ async function searchLoans(input: CountedInput): Promise<Reading> {
       `--from-block is after the chain's newest block, ${head.number}: name an earlier one.`,
     );
 
-  const span = await readLogSpan(chain, head);
-  if (span === 0)
-    throw new AssessError(`The endpoint gives no logs, so no borrower can be searched for: ${otherWays}.`);
+  const span = await requireLogSpan(chain, head, otherWays);
 
   const cache = await openCache(options.cache, pool.pool, chain);
   try {

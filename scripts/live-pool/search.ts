@@ -6,6 +6,7 @@ import type { Progress } from "../../committee/pool/reader.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { startProgress } from "../command-line/terminal.ts";
 import { count, several } from "../report/words.ts";
+import { AssessError } from "./errors.ts";
 import { MOST_REQUESTS, USUAL_BUDGET } from "./options.ts";
 import { WIDEST_PROBED_SPAN, findLogSpan, takesLogSpan } from "./probe.ts";
 import type { Ask } from "./probe.ts";
@@ -47,6 +48,14 @@ const spans = new WeakMap<Chain["rpc"], Promise<number>>();
 export function readLogSpan(chain: Chain, head: Block): Promise<number> {
   const span = spans.get(chain.rpc) ?? probeSpan(chain, Number(head.number));
   spans.set(chain.rpc, span);
+
+  return span;
+}
+
+export async function requireLogSpan(chain: Chain, head: Block, otherWays: string): Promise<number> {
+  const span = await readLogSpan(chain, head);
+  if (span === 0)
+    throw new AssessError(`The endpoint gives no logs, so no borrower can be searched for: ${otherWays}.`);
 
   return span;
 }

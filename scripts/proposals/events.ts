@@ -10,14 +10,16 @@ import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
 import { EventArchive } from "../events/archive.ts";
 import type { SettledEvents } from "../events/archive.ts";
-import { SearchBudget } from "../events/budget.ts";
+import { PROMPT_REQUESTS, SearchBudget } from "../events/budget.ts";
 import { nullIfRefused } from "../events/creation.ts";
 import { migrateGovernorFile } from "../events/kept.ts";
 import { MOST_REQUESTS } from "../live-pool/options.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { listCreationBlocks } from "./locate.ts";
 
-type Options = Pick<ReadingOptions, "from-block" | "cache" | "requests" | "id" | "file" | "rpc">;
+type Options = Pick<ReadingOptions, "from-block" | "cache" | "requests" | "id" | "file" | "rpc"> & {
+  readonly "fail-from"?: string | undefined;
+};
 
 /** A chain of so few blocks is searched whole without asking. */
 export const SHORT_CHAIN = 100_000n;
@@ -45,7 +47,11 @@ export async function openLog(
   const place = { file, url: options.rpc ?? "", topics: [] };
   migrateGovernorFile(place, governor);
 
-  const budget = new SearchBudget(options.requests, MOST_REQUESTS);
+  // A job that fails by a class needs the whole past, and nobody watches it wait.
+  const budget = new SearchBudget(
+    options.requests,
+    options["fail-from"] === undefined ? PROMPT_REQUESTS : MOST_REQUESTS,
+  );
   const archive = new EventArchive({ ...place, rpc, signal, budget });
   const settled = await archive.read(governor, from, head);
   const { upTo, gap } = settled;

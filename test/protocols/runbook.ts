@@ -160,7 +160,7 @@ const liftOnVaultV2: Lifting = async (guarded) => {
   ] as const;
 
   for (const raise of raises)
-    await vault.connect(dao).submit(vault.interface.encodeFunctionData("increaseAbsoluteCap", raise));
+    await vault.connect(dao).submit(vault.interface.encodeFunctionData("increaseAbsoluteCap", [...raise]));
   await guarded.connection.networkHelpers.time.increase(VAULT_TIMELOCK);
 
   for (const raise of raises) await call(vault, "increaseAbsoluteCap", ...raise);

@@ -29,7 +29,7 @@ import { readLoans } from "../../live-pool/loans.ts";
 import type { Reading } from "../../live-pool/loans.ts";
 import { linkBehind, oracleInWords } from "../../live-pool/oracles.ts";
 import { describeAbilities, probeEndpoint } from "../../live-pool/probe.ts";
-import { askOf } from "../../live-pool/search.ts";
+import { askOf, requireLogSpan } from "../../live-pool/search.ts";
 import { say } from "../../command-line/terminal.ts";
 import { readListings, requirePool } from "../../live-pool/protocol.ts";
 import type { Known, KnownPool } from "../../live-pool/protocol.ts";
@@ -77,7 +77,7 @@ export async function readChain(
         `There is no contract at ${pool} on chain ${chain.chainId}: check --pool and --rpc.`,
       );
     const found = await requirePool(pool, at);
-    await sayAbilities(chain, block);
+    await sayAbilities(chain, block, borrowers.length > 0);
     const survey = { chain, pool, found, options, known: await readListings(found, at) };
     checkSettings(
       survey.known.map((one) => assetOf(one, undefined, options)),
@@ -110,12 +110,20 @@ export async function readChain(
   }
 }
 
-async function sayAbilities(chain: Chain, head: Block): Promise<void> {
+/** With fewer blocks of logs at a time, a search of some years is not finished in one run. */
+const WIDE_SPAN = 500;
+
+async function sayAbilities(chain: Chain, head: Block, hasList: boolean): Promise<void> {
   const abilities = await probeEndpoint(askOf(chain), Number(head.number));
+  const span = hasList ? undefined : await requireLogSpan(chain, head, OTHER_WAYS);
+  const ofSpan =
+    span === undefined || span >= WIDE_SPAN
+      ? ""
+      : ` On an old pool, a first run then finds only some loans: for all, ${OTHER_WAYS}.`;
   const ofState = abilities.hasOldState ? "" : " Without old state, old bad debt cannot be told from new.";
 
   say(
-    `${describeAbilities(abilities)}${ofState} Prices and tripwires take about ${PRICE_REQUESTS} requests.`,
+    `${describeAbilities(abilities, span)}${ofSpan}${ofState} Prices and tripwires take about ${PRICE_REQUESTS} requests.`,
   );
 }
 

@@ -1,4 +1,5 @@
 import { Abi } from "../../../committee/lib/calls.ts";
+import { ChainError } from "../../../committee/chain/errors.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { isHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -76,6 +77,10 @@ export async function findSecondPrices(
     }
     return { sources, counting: new Map(counting), problems: [...new Set(problems)] };
   } catch (error) {
+    // An outage says nothing of the DEX pools.
+    if (error instanceof ChainError && (error.code === "NO_ENDPOINT" || error.data["pauseMs"] !== undefined))
+      throw error;
+
     const problem = `No DEX pool was drafted, and no reference price checked. ${messageOf(error)}`;
     return { sources: named, counting: new Map(), problems: [problem] };
   }

@@ -67,7 +67,8 @@ async function draft({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCo
   for (const notice of notices) print(notice);
 
   const terms = toCancellerTerms(canceller, findDefaultWindow(dao, undefined));
-  await showPast({ chain, dao, terms, roundLength: oracle.roundLength, fromBlock: 0 });
+  if (!given["skip-past"])
+    await showPast({ chain, dao, terms, roundLength: oracle.roundLength, fromBlock: 0 });
 
   print(
     members.length > 0

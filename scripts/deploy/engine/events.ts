@@ -6,7 +6,7 @@ import type { RawLog } from "../../../committee/chain/logs.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { deleveragerPolicyAbi, rebalancerAbi } from "../../../committee/lib/abi.ts";
 import { EventArchive } from "../../events/archive.ts";
-import { SearchBudget } from "../../events/budget.ts";
+import { PROMPT_REQUESTS, SearchBudget } from "../../events/budget.ts";
 import { DeployError } from "./chain.ts";
 import type { Chain, DeploymentEvents } from "./chain.ts";
 
@@ -36,14 +36,12 @@ const TOPICS = [
   "Submit(bytes4,bytes,uint256)",
 ].map(hashOfText);
 
-/** Five minutes at a free key's pace. */
-const MOST_REQUESTS = 1_500;
 const CACHE_FOLDER = join(".breakwater", "events");
 const SIGNAL = new AbortController().signal;
 
 /** @param requests The value of `--requests`. */
 export const createBudget = (requests: number | undefined): SearchBudget =>
-  new SearchBudget(requests, MOST_REQUESTS);
+  new SearchBudget(requests, PROMPT_REQUESTS);
 
 export function openEvents(
   { chainId, rpc }: Chain,

@@ -42,9 +42,19 @@ describe("Venus with pivots, on a chain like BNB Chain behind a free endpoint", 
 
     expect(code, stderr).to.equal(0);
     expect(endpoint.asked.length).to.be.at.most(600);
+    expect(stderr.split("\n")[0]).to.match(/logs of 10 blocks at a time.*--borrowers/);
     expect(stdout)
       .to.contain("These figures cover 60 % of the debt")
       .and.not.match(/the pool's score/i);
+  });
+
+  it("is refused by assess within 30 requests if the endpoint gives no logs, with the way out", async () => {
+    const { endpoint, place } = await open({ logBlocks: 0 });
+
+    const { code, stderr } = await place.run("assess", "--rpc", endpoint.url, ...pool.options);
+
+    expect([code, endpoint.asked.length <= 30]).to.deep.equal([1, true]);
+    expect(stderr).to.match(/gives no logs.*--borrowers/);
   });
 
   it("is searched further by each run of assess, however small its budget", async () => {
@@ -104,6 +114,7 @@ describe("Venus with pivots, on a chain like BNB Chain behind a free endpoint", 
 
     expect(code, stderr).to.equal(0);
     expect(stderr).to.match(/The endpoint keeps old state[^]*up to 2,000 requests[^]*5 listed accounts/);
+    expect(stderr).to.contain("It leaves out");
     expect(stdout).to.not.match(/opened its own|of the pool's debt/);
   });
 
