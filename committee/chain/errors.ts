@@ -13,5 +13,10 @@ type ChainErrorCode =
   | "OVER_FEE_CAP"
   | "TIP_LIMIT";
 
+/** Whether the endpoint has failed or asks for a pause, which is no answer. */
+export const isOutage = (error: unknown): boolean =>
+  error instanceof ChainError &&
+  (error.code === "NO_ENDPOINT" || error.code === "RPC_TIMEOUT" || error.data["pauseMs"] !== undefined);
+
 /** The chain cannot be read, or refuses what was sent. */
 export class ChainError extends BreakwaterError<ChainErrorCode> {}

@@ -177,7 +177,11 @@ function unsimulated({ effects }: Account, hasEvents: boolean, { simulation }: P
     reverts !== null &&
       `call ${reverts.action} reverts now, ${reasonOf(reverts.reason)}, so the simulation shows nothing`,
     skipped.length > 0 && `${callsAt(skipped)} to the governor itself cannot be simulated`,
-    ...unreadLoans.map((pool) => `what becomes of the loans of ${pool} was not computed`),
+    ...unreadLoans.map((pool) =>
+      loans.some((known) => known.pool === pool)
+        ? `only some of the loans of ${pool} are known, so more may become liquidatable`
+        : `what becomes of the loans of ${pool} was not computed`,
+    ),
     setsTerms && loans.length + unreadLoans.length === 0 && "what becomes of the loans was not computed",
     reverts === null &&
       events === undefined &&

@@ -4,7 +4,7 @@ import { FILE, FOLDER, whole } from "../../committee/lib/command-line/values.ts"
 /** The requests of a search that is not meant to finish: half a minute at five a second. */
 export const USUAL_BUDGET = 150;
 
-/** `assess` and `review` finish a search of so many requests unasked: hours at a free key's pace. */
+/** `assess` and `review --fail-from` finish a search of so many requests unasked: hours at a free key's pace. */
 export const MOST_REQUESTS = 30_000;
 
 export const SEARCH_OPTIONS = {

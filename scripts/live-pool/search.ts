@@ -42,12 +42,13 @@ async function probeSpan(chain: Chain, head: number): Promise<number> {
   return span;
 }
 
-const spans = new WeakMap<Chain["rpc"], Promise<number>>();
+/** By the signal, which a chain keeps when its requests are counted. */
+const spans = new WeakMap<AbortSignal, Promise<number>>();
 
 /** The blocks of logs that one request gives; 0 if the endpoint gives none. It is asked once. */
 export function readLogSpan(chain: Chain, head: Block): Promise<number> {
-  const span = spans.get(chain.rpc) ?? probeSpan(chain, Number(head.number));
-  spans.set(chain.rpc, span);
+  const span = spans.get(chain.signal) ?? probeSpan(chain, Number(head.number));
+  spans.set(chain.signal, span);
 
   return span;
 }

@@ -5,7 +5,7 @@ import type { FunctionCache } from "../../committee/proposals/chain/published.ts
 import type { BookReader } from "../../committee/proposals/simulation/loans.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { AaveBook } from "../../committee/pool/aave/accounts.ts";
-import { findWholeBook } from "../../committee/pool/aave/loans.ts";
+import { findAaveBook } from "../../committee/pool/aave/loans.ts";
 import { readLoans } from "../live-pool/loans.ts";
 import { requirePool } from "../live-pool/protocol.ts";
 import type { Chain } from "../command-line/chain.ts";
@@ -36,13 +36,12 @@ export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): Bo
       options,
       otherWays,
     });
-    const whole = findWholeBook(book, pool);
-    if (whole === null)
+    if (book.disagreeing.includes(pool))
       say(
-        `The loans of ${pool} were not checked, since those that were found do not add up to its debt: ${otherWays}.`,
+        `The loans of ${pool} were checked only in part, since those that were found do not add up to its debt: ${otherWays}.`,
       );
 
-    return whole;
+    return findAaveBook(book, pool);
   };
   return (pool, { hash, number }) => {
     const last = known.get(pool);

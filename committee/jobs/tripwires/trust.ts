@@ -54,7 +54,7 @@ export class Trust {
   readonly #depths: Notes<readonly Measured[]>;
   /** When a stand-in last agreed with the lending pool, to the hour. */
   readonly #agreedAt: Notes<number>;
-  readonly #failures = new Map<Hex, string>();
+  readonly #failures = new Map<Hex, unknown>();
   readonly #logs: KeptLogs = new Map();
   /** `wiring` names the oracles and sources that were traced. */
   #dependencies: Expiring<Dependencies & { readonly wiring: string }> | null = null;
@@ -90,7 +90,14 @@ export class Trust {
 
   /** Why the last measurement of a depth failed. */
   failureOf(asset: Hex, source: Hex): string | undefined {
-    return this.#failures.get(keyOf(asset, source));
+    const error = this.#failures.get(keyOf(asset, source));
+
+    return error === undefined ? undefined : messageOf(error);
+  }
+
+  /** Why the last measuring of an exchange's depth has failed, for each where it has. */
+  get failures(): readonly unknown[] {
+    return [...this.#failures.values()];
   }
 
   isTraced(asset: Hex): boolean {
@@ -206,7 +213,7 @@ export class Trust {
       this.#failures.delete(key);
     } catch (error) {
       at.signal.throwIfAborted();
-      this.#failures.set(key, messageOf(error));
+      this.#failures.set(key, error);
     }
   }
 }

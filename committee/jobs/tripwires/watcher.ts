@@ -145,6 +145,10 @@ export class Watcher {
     return this.#trust.feedsOf(asset);
   }
 
+  get depthFailures(): readonly unknown[] {
+    return this.#trust.failures;
+  }
+
   /** Whether a named source rests on one of those feeds too. */
   sharesFeed(asset: Hex, source: Hex): boolean {
     return this.#judgements.get(asset)?.dependent.has(source) ?? false;

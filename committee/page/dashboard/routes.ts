@@ -8,7 +8,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
 import type { AaveBook } from "../../pool/aave/accounts.ts";
-import { findWholeBook } from "../../pool/aave/loans.ts";
+import { findAaveBook } from "../../pool/aave/loans.ts";
 import { usdOf } from "../../pool/dollar.ts";
 import { openPoolReading } from "../../pool/pools.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
@@ -149,7 +149,7 @@ function followPool(
       });
 
     priced = book.assets;
-    if (PROTOCOLS[protocol].hasAaveBook) aaveBook = findWholeBook(book, pool) ?? undefined;
+    if (PROTOCOLS[protocol].hasAaveBook) aaveBook = findAaveBook(book, pool) ?? undefined;
 
     // A node without a seat loads the simulation only if somebody opens Markets.
     const { summarizeLoans } = await import("./loans.ts");

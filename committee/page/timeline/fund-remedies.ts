@@ -5,7 +5,7 @@ import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readMany, readOptionalView, readOptionalViews, readViews } from "../../chain/views.ts";
 import { distributorAbi } from "../../drafts/funds.ts";
 import type { Rewards, Token } from "../../drafts/funds.ts";
-import { findUnapproved } from "../../jobs/hooks/funds/obstacles.ts";
+import { findUnapproved, findVaultLimit } from "../../jobs/hooks/funds/obstacles.ts";
 import type { Read } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
@@ -49,18 +49,16 @@ async function readEvent(oracle: Hex, marketId: Hex, at: PinnedReader): Promise<
 }
 
 /** Whether the gate would stop the rewards at a high score, once it is their admin. */
-async function wouldFollow(address: Hex, { admin, paidRate }: Rewards, at: PinnedReader): Promise<boolean> {
+async function wouldFollow(address: Hex, { admin }: Rewards, at: PinnedReader): Promise<boolean> {
   const gate = gateAbi.at(address);
-  const [oracle, marketId, eventHash, isSuspended] = await readViews(
-    [gate.oracle(), gate.marketId(), gate.eventHash(), gate.suspended()],
+  const [oracle, marketId, eventHash] = await readViews(
+    [gate.oracle(), gate.marketId(), gate.eventHash()],
     at,
   );
   const event = await readEvent(oracle, marketId, at);
   const isReplaced = (await readOptionalView(gateAbi.at(admin).word(), at)) !== null;
 
-  // A suspended gate does not stop a rate that another admin has set since.
-  const missesRate = isSuspended && (paidRate ?? 0n) > 0n;
-  return event !== null && keccak256(event) === eventHash && !isReplaced && !missesRate;
+  return event !== null && keccak256(event) === eventHash && !isReplaced;
 }
 
 export async function suggestAppointment(
@@ -85,7 +83,7 @@ export async function suggestAppointment(
 
   const note =
     manager === null
-      ? `The gate takes the place of ${admin}, which can then begin no more periods.`
+      ? `The gate takes the place of ${admin}, and pays nothing until the DAO has sent it the reward tokens and has set their rate.`
       : `The gate becomes the only emission admin of ${token.symbol}, for all assets. ${admin} can then no longer change that token's other emissions or their end.`;
   return { title: `Let the ${name} follow the score`, lines: [], calls: toFile([call]), notes: [note] };
 }
@@ -152,11 +150,15 @@ export async function suggestRestart(
     (settings.length === 0 || mayConfigure === true) && (approvals.length === 0 || executor === holder);
   if (!mayExecute || settings.length + approvals.length === 0) return undefined;
 
+  const out = { source: edge.from, sink: edge.refuge, holder, minMove: edge.minMove };
+  const limit = await findVaultLimit(out, (views) => readOptionalViews(views, at));
+
   return {
     title: `Let the score move the treasury's ${symbol} again`,
     lines: [],
     calls: toFile([...settings, ...approvals]),
     notes: trueOf([
+      limit !== undefined && `Even after this vote, no funds can move to the refuge while ${limit}.`,
       ...dropped.map(
         (vault) =>
           `The vault ${vault} was dropped: find out why. Once it is approved, every edge may move funds into it again.`,

@@ -3,7 +3,7 @@ import { readOptionalViews, readView, readViews, silence } from "../../chain/vie
 import { DAY_S, formatTokens, readRewards } from "../../drafts/funds.ts";
 import { BLANK, writeRate } from "../../drafts/lines.ts";
 import { WORD } from "../../jobs/hooks/funds/due.ts";
-import { REASON, listObstacles } from "../../jobs/hooks/funds/obstacles.ts";
+import { FOREIGN_RATE, REASON, hasForeignRate, listObstacles } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../lib/token.ts";
@@ -71,6 +71,9 @@ async function readGate(
 
   if (paidRate !== null && hasEnded) return describe(`ended on ${formatDay(endsAt)}`, false, "");
 
+  if (isSuspended && (await hasForeignRate(address, (views) => readOptionalViews(views, deps.at))))
+    return describe("do not follow the score", true, sentence(FOREIGN_RATE));
+
   if (admin !== address) {
     const proposal = await suggestAppointment(address, rewards, deps);
     const ending = `The gate is not their admin. ${proposal === undefined ? SEE_CHECK : "The DAO can make it that."}`;
@@ -78,10 +81,8 @@ async function readGate(
     return { ...describe("do not follow the score", true, ending), ...(proposal && { proposal }) };
   }
 
-  // A staking contract pays its present period to the end, and Aave's controller may have got a rate from another admin.
-  const stillPaid =
-    paidRate === null ? !hasEnded && `until ${formatDay(endsAt)}` : paidRate > 0n && perDay(paidRate);
-  const despite = stillPaid === false ? "" : `, but are still paid (${stillPaid})`;
+  // A staking contract pays its present period to the end.
+  const despite = paidRate === null && !hasEnded ? `, but are still paid (until ${formatDay(endsAt)})` : "";
 
   if (isSuspended && rate > 0n) {
     const progress = word === WORD.calm && calmRounds > 0n ? ` So far there are ${calmRounds}.` : "";

@@ -236,6 +236,12 @@ async function readEModes(
   return { eModes: new Map(eModes), ...(repriced.length > 0 && { repriced }) };
 }
 
-/** Null unless the loans add up to the pool's debt. What a change does to some loans says nothing of the others. */
-export const findWholeBook = ({ disagreeing, sources }: PoolBook, pool: Hex): AaveBook | null =>
-  disagreeing.includes(pool) ? null : ((sources.get(pool) as AaveBook | undefined) ?? null);
+/** Its `disagreeing` is empty only if its loans are all of the pool's debt, and the pool confirms them. */
+export function findAaveBook(
+  { disagreeing, sources, unreadDebtUsd = 0 }: PoolBook,
+  pool: Hex,
+): AaveBook | null {
+  const book = sources.get(pool) as AaveBook | undefined;
+
+  return book === undefined ? null : { ...book, disagreeing: unreadDebtUsd > 0 ? [pool] : disagreeing };
+}

@@ -4,12 +4,12 @@ import type { Hex } from "../../lib/hex.ts";
 import { withTimeout } from "../../lib/signals.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
-import { accountData, collateralValue, isDue } from "../../pool/aave/accounts.ts";
+import { accountData, collateralValue, isDue, totalDebtUsd } from "../../pool/aave/accounts.ts";
 import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave/accounts.ts";
 import type { PoolReader } from "../../pool/pools.ts";
 import { answersOf, withMuchGas } from "../../pool/probes.ts";
 import type { Ask, PoolTerms } from "../../pool/probes.ts";
-import { findWholeBook } from "../../pool/aave/loans.ts";
+import { findAaveBook } from "../../pool/aave/loans.ts";
 import type { Simulation } from "../snapshot.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { NoSimulation, openRun } from "./run.ts";
@@ -64,7 +64,7 @@ export const createBookReader =
     });
   };
 
-/** Null for another protocol than Aave, and for a pool whose loans cannot all be read. */
+/** Null for another protocol than Aave, and for a pool that cannot be read. */
 async function bookOf(
   reader: Pick<PoolReader, "config" | "read">,
   block: Block,
@@ -72,10 +72,15 @@ async function bookOf(
 ): Promise<AaveBook | null> {
   if (!PROTOCOLS[reader.config.protocol].hasAaveBook) return null;
   const { book } = await reader.read(block, signal);
-  return book && findWholeBook(book, reader.config.pool);
+  return book && findAaveBook(book, reader.config.pool);
 }
 
-/** Values each loan by the pool's terms, modes and prices before and after the calls. Null if one of them cannot be read. */
+const isPartial = ({ disagreeing }: AaveBook): boolean => disagreeing.length > 0;
+
+/**
+ * Values each loan by the pool's terms, modes and prices before and after the calls. Null if one of them cannot be read. A
+ * part of the loans can prove a harm but never its absence, so it gives null unless one of them becomes liquidatable.
+ */
 export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise<LoansEffect | null> {
   const [old, next] = [await readRules(pool, book, run.before), await readRules(pool, book, run.after)];
   if (old === null || next === null) return null;
@@ -88,10 +93,13 @@ export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise
     };
   });
   const due = loans.flatMap(({ dueDebt }) => dueDebt ?? []);
+  if (isPartial(book) && due.length === 0) return null;
+
+  const foundUsd = dollars(loans.map(({ debt }) => debt));
   return {
     pool,
     loans: loans.length,
-    debtUsd: dollars(loans.map(({ debt }) => debt)),
+    debtUsd: isPartial(book) ? Math.max(foundUsd, Math.round(totalDebtUsd(book.pool))) : foundUsd,
     dueLoans: due.length,
     dueUsd: dollars(due),
     borrowableUsd: dollars(loans.map(({ borrowable }) => borrowable)),
@@ -173,8 +181,8 @@ export async function readLoans(
   )) {
     const book = await readBook(pool);
     const effect = book && (await compareLoans(pool, book, run));
-    if (effect === null) found.unreadLoans.push(pool);
-    else found.loans.push(effect);
+    if (book === null || effect === null || isPartial(book)) found.unreadLoans.push(pool);
+    if (effect !== null) found.loans.push(effect);
   }
   return found;
 }

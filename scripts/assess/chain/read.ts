@@ -27,6 +27,7 @@ import { candidatesOf, openHistory } from "../../live-pool/history.ts";
 import type { Found } from "../../live-pool/history.ts";
 import { readLoans } from "../../live-pool/loans.ts";
 import type { Reading } from "../../live-pool/loans.ts";
+import { MOST_REQUESTS } from "../../live-pool/options.ts";
 import { linkBehind, oracleInWords } from "../../live-pool/oracles.ts";
 import { describeAbilities, probeEndpoint } from "../../live-pool/probe.ts";
 import { askOf, requireLogSpan } from "../../live-pool/search.ts";
@@ -110,14 +111,11 @@ export async function readChain(
   }
 }
 
-/** With fewer blocks of logs at a time, a search of some years is not finished in one run. */
-const WIDE_SPAN = 500;
-
 async function sayAbilities(chain: Chain, head: Block, hasList: boolean): Promise<void> {
   const abilities = await probeEndpoint(askOf(chain), Number(head.number));
   const span = hasList ? undefined : await requireLogSpan(chain, head, OTHER_WAYS);
   const ofSpan =
-    span === undefined || span >= WIDE_SPAN
+    span === undefined || Number(head.number) / span <= MOST_REQUESTS
       ? ""
       : ` On an old pool, a first run then finds only some loans: for all, ${OTHER_WAYS}.`;
   const ofState = abilities.hasOldState ? "" : " Without old state, old bad debt cannot be told from new.";

@@ -1,5 +1,5 @@
 import { Abi } from "../../../committee/lib/calls.ts";
-import { ChainError } from "../../../committee/chain/errors.ts";
+import { isOutage } from "../../../committee/chain/errors.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { isHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -14,6 +14,7 @@ import type { TripwireSettings } from "../../../committee/jobs/tripwires/setting
 import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
+import { readLogSpan } from "../../live-pool/search.ts";
 import { watchPool } from "../../live-pool/tripwires.ts";
 import type { Reserve } from "../../protocols/draft.ts";
 
@@ -59,6 +60,8 @@ export async function findSecondPrices(
   try {
     const found = await findPools(pool, reserves, named, problems, (await chain.pin()).at);
     const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
+    await requireNoOutage(watcher, chain);
+
     const best = new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)]));
     const sources = withPayingAssets(withExchanges(named, best), watcher);
     const counting = reserves.map(({ token }) => {
@@ -78,12 +81,18 @@ export async function findSecondPrices(
     return { sources, counting: new Map(counting), problems: [...new Set(problems)] };
   } catch (error) {
     // An outage says nothing of the DEX pools.
-    if (error instanceof ChainError && (error.code === "NO_ENDPOINT" || error.data["pauseMs"] !== undefined))
-      throw error;
+    if (isOutage(error)) throw error;
 
     const problem = `No DEX pool was drafted, and no reference price checked. ${messageOf(error)}`;
     return { sources: named, counting: new Map(), problems: [problem] };
   }
+}
+
+/** An endpoint that gives no logs at all may refuse them in the words of an outage. */
+async function requireNoOutage({ depthFailures }: Watcher, chain: Chain): Promise<void> {
+  const outage = depthFailures.find(isOutage) as Error | undefined;
+
+  if (outage !== undefined && (await readLogSpan(chain, (await chain.pin()).block)) > 0) throw outage;
 }
 
 function withExchanges(named: Sources, found: ReadonlyMap<Hex, readonly Hex[]>): Sources {

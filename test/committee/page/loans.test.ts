@@ -56,8 +56,9 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
     expect(await effectOf(80_00, 83_00)).to.include({ loans: 7, dueLoans: 0, dueUsd: 0, borrowableUsd: 0 });
   });
 
-  it("gives no figure from loans that do not add up to the pool's debt", async () => {
+  it("tells a harm, but no all-clear, from loans that do not add up to the pool's debt", async () => {
     expect(await effectOf(80_00, 83_00, false)).to.equal(null);
+    expect((await effectOf(70_00, 75_00, false))?.dueLoans).to.equal(2);
   });
 
   it("finds who could be liquidated at once, and how much less can be borrowed, as the market itself has it afterwards", async () => {

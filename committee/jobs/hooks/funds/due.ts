@@ -9,7 +9,7 @@ import type { Hex } from "../../../lib/hex.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";
 import { decodeAnswers, readPending, simulate } from "../pending.ts";
 import type { PendingDeps } from "../pending.ts";
-import { REASON, listObstacles } from "./obstacles.ts";
+import { FOREIGN_RATE, REASON, hasForeignRate, listObstacles } from "./obstacles.ts";
 
 export interface FundDeps extends PendingDeps {
   readonly rpc: Pick<Rpc, "callPending" | "send" | "head">;
@@ -90,7 +90,9 @@ async function findGateCall(address: Hex, deps: FundDeps): Promise<Due> {
   if (isSuspended !== wasSuspended || hasCounted || (mayBeginAnew && !(await isRoundCounted(address, deps))))
     return { call: gate.follow() };
 
-  return isSuspended ? {} : findReleaseDue(address, deps);
+  if (!isSuspended) return findReleaseDue(address, deps);
+
+  return (await hasForeignRate(address, (some) => readPending(some, deps))) ? { problem: FOREIGN_RATE } : {};
 }
 
 async function isRoundCounted(address: Hex, deps: FundDeps): Promise<boolean> {

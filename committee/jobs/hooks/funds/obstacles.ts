@@ -1,7 +1,8 @@
-// What keeps an edge of the treasury from moving funds. It does not depend on the score, so it is known before a crash.
+// What keeps a gate from stopping rewards, or an edge of the treasury from moving funds. It does not depend on the score, so it is known before a crash.
 // The health check and Markets both ask here.
 import type { Answers } from "../../../chain/views.ts";
-import { rebalancerAbi } from "../../../lib/abi.ts";
+import { distributorAbi } from "../../../drafts/funds.ts";
+import { gateAbi, rebalancerAbi } from "../../../lib/abi.ts";
 import type { View } from "../../../lib/calls.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";
 import { trueOf } from "../../../lib/words.ts";
@@ -30,6 +31,26 @@ const STANDSTILLS: ReadonlyMap<bigint, string> = new Map([
 
 /** Null for a view that is not answered. */
 export type Read = <Views extends readonly View[] | []>(views: Views) => Promise<Answers<Views>>;
+
+export const FOREIGN_RATE =
+  "another admin has set a rate while the gate was suspended, and the gate cannot stop it: have an admin set that rate to 0, and then make the gate the admin";
+
+/** Only Aave's controller has a rate that another admin can set. */
+export async function hasForeignRate(address: string, read: Read): Promise<boolean> {
+  const gate = gateAbi.at(address);
+  const [isSuspended, manager, asset, reward] = await read([
+    gate.suspended(),
+    gate.emissionManager(),
+    gate.asset(),
+    gate.reward(),
+  ]);
+  if (isSuspended !== true || manager === null || asset === null || reward === null) return false;
+
+  const [controller] = await read([distributorAbi.at(manager).getRewardsController()]);
+  const [paid] =
+    controller === null ? [null] : await read([distributorAbi.at(controller).getRewardsData(asset, reward)]);
+  return paid?.rate !== 0n;
+}
 
 /** A million whole shares of a vault with 18 decimals. */
 const QUOTED_SHARES = 10n ** 24n;

@@ -1,6 +1,7 @@
 // The gates that suspend rewards while a score is high.
 import { ZeroAddress, getAddress } from "ethers";
 import type { BaseContract } from "ethers";
+import { FOREIGN_RATE, hasForeignRate } from "../../../../committee/jobs/hooks/funds/obstacles.ts";
 import { gateAbi } from "../../../../committee/lib/abi.ts";
 import { Abi } from "../../../../committee/lib/calls.ts";
 import { answerOf, grantOf, named } from "../../checks/listings.ts";
@@ -9,6 +10,7 @@ import type { Plan, Step } from "../../engine/plan.ts";
 import { ParametersError } from "../../parameters.ts";
 import { toGatePolicy } from "../../schemas/funds.ts";
 import type { GateParameters } from "../../schemas/funds.ts";
+import { readWith } from "./treasury.ts";
 
 /** Of Aave's EmissionManager and RewardsController, and of Synthetix's StakingRewards. */
 const rewardsAbi = new Abi([
@@ -119,6 +121,8 @@ export async function planGate(
   const admin = await kind.readAdmin();
   const isNew = admin !== address;
   const advice = isNew ? [kind.advice, ...(await warnOfEarlierGate(plan, key, admin))] : [];
+  if (await hasForeignRate(address, readWith(plan))) advice.push(`For ${key}, ${FOREIGN_RATE}.`);
+
   return { name, id, address, marketId, grant: { ...grant, needsListing: true }, isNew, advice };
 }
 

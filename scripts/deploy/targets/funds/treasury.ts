@@ -76,7 +76,7 @@ async function requireVaultOf(plan: Plan, vault: string, symbol: string, token: 
     );
 }
 
-const readWith =
+export const readWith =
   (plan: Plan): Read =>
   async (views) =>
     (await Promise.all(views.map((view) => answerOf(plan, view)))) as Answers<typeof views>;

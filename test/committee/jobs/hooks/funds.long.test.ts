@@ -173,13 +173,6 @@ describe("The nodes' calls of an incentive gate", () => {
       await manager.setEmissionAdmin(reward, owner);
       await scripted.list({ ...market, horizon: 72 * HOUR });
     },
-
-    async "it is suspended while another admin pays"({ gate, manager, reward, asset, score }, owner) {
-      await score(HIGH);
-      await gate.follow();
-      await manager.setEmissionAdmin(reward, owner);
-      await manager.setEmissionPerSecond(asset, [reward], [EMISSION]);
-    },
   };
 
   for (const [why, spoil] of Object.entries(UNFIT_GATES))
@@ -190,6 +183,22 @@ describe("The nodes' calls of an incentive gate", () => {
 
       await expectNoButton({ incentives: [addressOf(world.gate)] }, owner);
     });
+
+  it("are missed aloud while a suspended gate's rewards have another admin's rate, and get no button", async () => {
+    const { gate, manager, reward, asset, score } = await deployAaveIncentives(connection);
+    const owner = await ethers.provider.getSigner();
+    const hooks = { incentives: [addressOf(gate)] };
+    const play = await aRoundOf(hooks, score);
+    await play(HIGH);
+    await manager.setEmissionAdmin(reward, owner);
+    await manager.setEmissionPerSecond(asset, [reward], [EMISSION]);
+
+    const { ending, proposal } = (await readMarkets(hooks, owner))[0]!;
+    expect([ending.includes("set that rate to 0"), proposal]).to.deep.equal([true, undefined]);
+
+    await manager.setEmissionAdmin(reward, gate);
+    expect((await play(HIGH)).problems.join()).to.contain("set that rate to 0");
+  });
 
   it("are missed aloud, already in calm, once the gate's market has another event", async () => {
     const { gate, score, scripted, market } = await deployAaveIncentives(connection);
@@ -342,6 +351,14 @@ describe("The nodes' calls of the treasury", () => {
 
       await expectNoButton(hooks, dao);
     });
+
+  it("get no button against a vault's own limit, and a warning of it on the button that ends a halt", async () => {
+    const { treasury, dao, hooks } = await hinderOwnTreasury(["maxDeposit leaves no room"]);
+    await expectNoButton(hooks, dao);
+
+    await treasury.asDao.haltEdge(treasury.edgeId);
+    expect(await pressButton(hooks, dao)).to.contain("Even after this vote");
+  });
 
   it("wait quietly for a first score, but are missed without any score once their market's event has changed", async () => {
     const treasury = await deployRebalancer(connection, { canFail: false });
