@@ -25,6 +25,8 @@ interface Reviews {
   readonly searched?: string;
   /** Whether the search of the governor's events is not finished. */
   readonly isPartial?: boolean;
+  /** The pools of which the reviews have found only some loans. */
+  readonly partialBooks?: ReadonlySet<string>;
 }
 
 export async function main(options: ReviewOptions): Promise<void> {
@@ -55,7 +57,7 @@ export async function main(options: ReviewOptions): Promise<void> {
 /** 1 says that the review failed, and 2 that the command line is wrong. */
 const EXIT_RISKY = 3;
 
-function failFrom(least: RiskClass, { proposals, isPartial = false }: Reviews): void {
+function failFrom(least: RiskClass, { proposals, isPartial = false, partialBooks }: Reviews): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
     throw new ReviewError(
@@ -64,6 +66,10 @@ function failFrom(least: RiskClass, { proposals, isPartial = false }: Reviews): 
   if (count === 0 && proposals.length > 0 && isPartial)
     throw new ReviewError(
       "The events that were not searched may give a proposal a worse class: allow more --requests, or name a --from-block that the search has reached.",
+    );
+  if (count === 0 && partialBooks !== undefined && partialBooks.size > 0)
+    throw new ReviewError(
+      "The loans that were not found may give a proposal a worse class: run this again to search on, or name an endpoint that gives more blocks of logs at a time.",
     );
   if (count === 0) return;
 
@@ -99,7 +105,12 @@ async function reviewerOf(
   const reviewer = await openReviewer(chain, lowerHex(acting), options);
   return async () => {
     const dao = await daoFor(draft ?? {}, await reviewer.read());
-    const place = { chainId, block: dao.block, isPartial: dao.history.searchedFrom !== undefined };
+    const place = {
+      chainId,
+      block: dao.block,
+      isPartial: dao.history.searchedFrom !== undefined,
+      partialBooks: reviewer.partialBooks,
+    };
     const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
     if (draft) return { ...place, proposals: [await reviewer.reviewDraft(draft, { ...dao, timelock })] };
     const { chosen, ...doubts } = await choose(dao, options.id, options["from-block"]).catch(

@@ -66,7 +66,8 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       `There is no contract at ${governor} on chain ${chainId}: check --governor and --rpc.`,
     );
   const log = isGovernor ? await openLog(chain, governor, options) : null;
-  const simulate = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options));
+  const partialBooks = new Set<Hex>();
+  const simulate = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options, partialBooks));
   const cache = cacheIn(join(options.cache, "published.json"));
   const published =
     options.sourcify === undefined ? undefined : createPublished(options.sourcify, chainId, cache);
@@ -120,5 +121,5 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       { proposer, isGovernor, hasOtherExecutor: options.executor !== undefined },
     );
 
-  return { read, reviewProposal, reviewDraft, log, tools: { simulate, published } };
+  return { read, reviewProposal, reviewDraft, log, partialBooks, tools: { simulate, published } };
 }

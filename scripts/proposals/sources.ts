@@ -14,8 +14,12 @@ import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { SHORT_CHAIN } from "./events.ts";
 
-/** Finds the borrowers as `assess` does, once for each pool and block. */
-export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): BookReader {
+/** Finds the borrowers as `assess` does, once for each pool and block. `partial` gets the pools whose debt they do not cover. */
+export function bookReaderOf(
+  chain: Chain,
+  { loans, cache }: ReadingOptions,
+  partial = new Set<Hex>(),
+): BookReader {
   const known = new Map<Hex, { readonly hash: Hex; readonly book: Promise<AaveBook | null> }>();
   const read = async (pool: Hex, head: bigint): Promise<AaveBook | null> => {
     const found = await requirePool(pool, (await chain.pin()).at).catch(() => null);
@@ -36,10 +40,12 @@ export function bookReaderOf(chain: Chain, { loans, cache }: ReadingOptions): Bo
       options,
       otherWays,
     });
-    if (book.disagreeing.includes(pool))
+    if (book.disagreeing.includes(pool)) {
+      partial.add(pool);
       say(
-        `The loans of ${pool} were checked only in part, since those that were found do not add up to its debt: ${otherWays}.`,
+        `The loans of ${pool} were checked only in part, since those that were found do not add up to its debt: run this again to search on, ${otherWays}.`,
       );
+    }
 
     return findAaveBook(book, pool);
   };

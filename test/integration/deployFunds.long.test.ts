@@ -10,6 +10,8 @@ import { createFunds } from "../fixtures/createFunds.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { DAY } from "../fixtures/deployIncentives.ts";
 
+/** Of a gate, as in test/snapshots. */
+const SUSPENDED_SLOT = 1;
 const CONTROLLER = new Interface(["function createPayload((address,bool,uint8,uint256,string,bytes)[])"]);
 
 interface DeploymentRecord {
@@ -105,6 +107,21 @@ describe("npx breakwater deploy with incentives and a treasury", function () {
 
     await carryOut();
     expect(await trial.check()).to.match(GREEN);
+  });
+
+  it("is not green while the rewards of a suspended gate are paid", async () => {
+    const { networkHelpers, ethers } = connection;
+    const before = await networkHelpers.takeSnapshot();
+    const gate = await ethers.getContractAt("AaveIncentiveGate", readRecord().incentives![0]!);
+
+    // The controller keeps its rate, as if another admin had set that during the suspension.
+    await networkHelpers.setStorageAt(await gate.getAddress(), SUSPENDED_SLOT, 1);
+    expect(await gate.suspended()).to.equal(true);
+
+    expect(await trial.check().then(() => "", String)).to.contain(
+      "incentives.Supply: another admin has set a rate",
+    );
+    await before.restore();
   });
 
   it("changes an edge through the timelock", async () => {

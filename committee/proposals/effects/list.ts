@@ -239,7 +239,7 @@ const loansIn = ({ simulation }: ProposalSnapshot): Weighed[] =>
       target: loans.pool,
       to: null,
       severity: logRamp(loans.dueUsd / Math.max(1, loans.debtUsd), 0.0001, 0.05),
-      sentence: describeLoans(loans),
+      sentence: describeLoans(loans, simulation?.unreadLoans?.includes(loans.pool)),
     }));
 
 /** Every call of a proposal in a sentence, carried ones below the call that carries them, problems below both. */

@@ -210,7 +210,10 @@ function describePower(effect: Effect, to: string, by: string): string {
   }
 }
 
-export function describeLoans(loans: NonNullable<Simulation["loans"]>[number]): string {
+export function describeLoans(loans: NonNullable<Simulation["loans"]>[number], isPartial = false): string {
   const { pool, dueLoans, dueUsd } = loans;
+  if (isPartial)
+    return `lets at least ${dueLoans} of the loans of ${pool} (${usd(dueUsd)}) be liquidated at once`;
+
   return `lets ${dueLoans} of the ${loans.loans} loans of ${pool} (${usd(dueUsd)}) be liquidated at once`;
 }

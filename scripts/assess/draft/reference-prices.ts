@@ -1,5 +1,5 @@
 import { Abi } from "../../../committee/lib/calls.ts";
-import { isOutage } from "../../../committee/chain/errors.ts";
+import { ChainError, isOutage } from "../../../committee/chain/errors.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { isHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -88,11 +88,16 @@ export async function findSecondPrices(
   }
 }
 
-/** An endpoint that gives no logs at all may refuse them in the words of an outage. */
 async function requireNoOutage({ depthFailures }: Watcher, chain: Chain): Promise<void> {
-  const outage = depthFailures.find(isOutage) as Error | undefined;
+  for (const failure of depthFailures as readonly Error[]) {
+    if (isOutage(failure.cause) && !(failure instanceof ChainError)) throw failure.cause;
+    if (!isOutage(failure)) continue;
 
-  if (outage !== undefined && (await readLogSpan(chain, (await chain.pin()).block)) > 0) throw outage;
+    // An endpoint that gives no logs at all may refuse them with an HTTP error.
+    const { code, data } = failure as ChainError;
+    const mayBeRefusal = code === "NO_ENDPOINT" && data["pauseMs"] === undefined;
+    if (!mayBeRefusal || (await readLogSpan(chain, (await chain.pin()).block)) > 0) throw failure;
+  }
 }
 
 function withExchanges(named: Sources, found: ReadonlyMap<Hex, readonly Hex[]>): Sources {

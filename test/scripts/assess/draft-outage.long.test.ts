@@ -55,6 +55,7 @@ describe("A draft's DEX pools", function () {
 
     expect(await draft(() => undefined)).to.equal(2);
     expect(await draft(failOn("eth_call", "RPC_TIMEOUT", Infinity))).to.equal("RPC_TIMEOUT");
+    expect(await draft(failOn("eth_getLogs", "RPC_TIMEOUT", Infinity))).to.equal("RPC_TIMEOUT");
     expect(await draft(failOn("eth_getLogs", "NO_ENDPOINT", 1))).to.equal("NO_ENDPOINT");
     expect(await draft(failOn("eth_getLogs", "NO_ENDPOINT", Infinity))).to.equal(0);
   });

@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { parseEther, toBeHex } from "ethers";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import type { Review } from "../../../scripts/proposals/reviewer.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
 import { aGovernedMarket } from "./aGovernedMarket.ts";
@@ -51,6 +52,42 @@ describe("The commands about proposals", function () {
       expect(stdout).to.contain("## Review: \\[Raise\\](https\\://x.example) \uFFFD\\[2J\\<b\\>\n");
       expect(stdout).to.contain("**Strict.").and.contain("Lets 1 of the 1 loans of the pool");
       expect(stdout).to.contain("the liquidation threshold of WETH from 83.0 % to 8.4 %");
+    });
+
+    it("does not pass a lower threshold with --fail-from while it has not found the pool's loans", async () => {
+      const { provider } = world.connection;
+      const hideLoans = async (request: {
+        method: string;
+        params?: readonly unknown[];
+      }): Promise<unknown> => {
+        const answer: unknown = await provider.request(request);
+
+        return request.method === "eth_getLogs" &&
+          !JSON.stringify(request.params).includes(world.governor.toLowerCase())
+          ? []
+          : answer;
+      };
+      const blind = await serveRpc({ request: hideLoans, on: () => undefined }, 0);
+      const file = world.write("cut.json", [
+        { to: world.aave.configurator.target, data: call(TERMS, world.weth, 80_00, 82_90, 105_00) },
+      ]);
+      const words = [file, "--governor", world.governor, "--loans", "--fail-from", "Elevated"];
+
+      const partial = await world.breakwater(
+        "review",
+        "--rpc",
+        `http://127.0.0.1:${blind.port}`,
+        "--cache",
+        "blind",
+        ...words,
+      );
+      await blind.close();
+
+      expect(
+        [partial.code, partial.stderr.includes("loans that were not found")],
+        partial.stderr,
+      ).to.deep.equal([1, true]);
+      expect((await review(...words)).code).to.equal(0);
     });
 
     it("reads a Governor Bravo: its calls, votes, quorum and earlier proposals", async () => {

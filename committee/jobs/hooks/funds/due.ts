@@ -57,10 +57,13 @@ async function readStanding(address: Hex, deps: FundDeps) {
 export async function findGateDue(address: Hex, listed: readonly Hex[], deps: FundDeps): Promise<Due> {
   const standing = await readStanding(address, deps);
   if (standing === null) return UNREAD;
-  if (standing.admin !== address)
-    return listed.includes(standing.admin)
-      ? {}
+  if (standing.admin !== address) {
+    if (listed.includes(standing.admin)) return {};
+
+    return (await hasForeignRate(address, (views) => readPending(views, deps)))
+      ? { problem: FOREIGN_RATE }
       : { problem: "it is not the admin of its rewards: make it that, or run config for the gate that is" };
+  }
 
   // A gate that no longer follows a score still pays its staking contract.
   const due = await findGateCall(address, deps);

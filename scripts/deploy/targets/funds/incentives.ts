@@ -33,6 +33,8 @@ export interface PlannedGate {
   readonly grant: Step;
   /** Set until it has that. */
   readonly isNew: boolean;
+  /** Why it could not stop its rewards now. */
+  readonly blockages: readonly string[];
   /** What the reviewers should know until it has that, a sentence each. */
   readonly advice: readonly string[];
 }
@@ -121,9 +123,18 @@ export async function planGate(
   const admin = await kind.readAdmin();
   const isNew = admin !== address;
   const advice = isNew ? [kind.advice, ...(await warnOfEarlierGate(plan, key, admin))] : [];
-  if (await hasForeignRate(address, readWith(plan))) advice.push(`For ${key}, ${FOREIGN_RATE}.`);
+  const blockages = (await hasForeignRate(address, readWith(plan))) ? [`${key}: ${FOREIGN_RATE}`] : [];
 
-  return { name, id, address, marketId, grant: { ...grant, needsListing: true }, isNew, advice };
+  return {
+    name,
+    id,
+    address,
+    marketId,
+    grant: { ...grant, needsListing: true },
+    isNew,
+    blockages,
+    advice: [...advice, ...blockages.map((one) => `${one}.`)],
+  };
 }
 
 async function warnOfEarlierGate(plan: Plan, key: string, admin: string): Promise<string[]> {

@@ -102,7 +102,7 @@ export async function planFunds(
 
       return [
         ...(await Promise.all(ofRebalancers)).flat(),
-        ...rebalancers.flatMap(({ blockages }) => blockages),
+        ...parts.flatMap(({ blockages }) => blockages),
         ...ofGrants,
       ];
     },

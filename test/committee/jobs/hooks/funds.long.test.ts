@@ -196,8 +196,10 @@ describe("The nodes' calls of an incentive gate", () => {
     const { ending, proposal } = (await readMarkets(hooks, owner))[0]!;
     expect([ending.includes("set that rate to 0"), proposal]).to.deep.equal([true, undefined]);
 
-    await manager.setEmissionAdmin(reward, gate);
-    expect((await play(HIGH)).problems.join()).to.contain("set that rate to 0");
+    for (const admin of [owner, gate]) {
+      await manager.setEmissionAdmin(reward, admin);
+      expect((await play(HIGH)).problems.join()).to.contain("set that rate to 0");
+    }
   });
 
   it("are missed aloud, already in calm, once the gate's market has another event", async () => {
