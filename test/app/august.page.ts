@@ -26,6 +26,10 @@ describe("After August 2024 in breakwater dev", function () {
   });
 
   it("a phone's first screen says what was lost, as the chain has it, and what Breakwater did", async () => {
+    // Half of the 36 made-up loans are protected, and the visitor's.
+    const contracts = await connectContracts(dev);
+    expect(Number(await contracts.deleverager.borrowerCount())).to.equal(19);
+
     const page = await browser.newPage({ viewport: { width: 360, height: 740 } });
     const panel = page.getByText("Test chain: move a price or skip time");
     await page.goto(`${dev.pageUrl}#/markets`);
@@ -37,14 +41,10 @@ describe("After August 2024 in breakwater dev", function () {
     const { play } = (await (await fetch(new URL("dev/state", dev.pageUrl))).json()) as PanelState;
     expect(play).to.deep.equal({ played: play!.hours, hours: play!.hours, isRunning: false });
 
-    const contracts = await connectContracts(dev);
     const facts = await readLossFacts(contracts, (await contracts.provider.getBlock("latest"))!.timestamp);
     const { liquidations, repayments } = facts;
-    const protections = await contracts.deleverager.borrowerCount();
     contracts.provider.destroy();
 
-    // Half of the 36 made-up loans, and the visitor's.
-    expect(protections).to.equal(19);
     expect(Math.min(liquidations.length, repayments.length)).to.be.above(0);
 
     const sums = [`Liquidations: ${liquidations.length}`, `Early repayments: ${repayments.length}`];
