@@ -14,7 +14,7 @@ import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { SHORT_CHAIN } from "./events.ts";
 
-/** Finds the borrowers as `assess` does, once for each pool and block. `partial` gets the pools whose debt they do not cover. */
+/** Finds the borrowers as `assess` does, once for each pool and block. `partial` holds the pools whose loans were wanted, and are not all known. */
 export function bookReaderOf(
   chain: Chain,
   { loans, cache }: ReadingOptions,
@@ -22,9 +22,17 @@ export function bookReaderOf(
 ): BookReader {
   const known = new Map<Hex, { readonly hash: Hex; readonly book: Promise<AaveBook | null> }>();
   const read = async (pool: Hex, head: bigint): Promise<AaveBook | null> => {
+    const isWanted = loans || head < SHORT_CHAIN;
+    // A pool stays there whatever fails below.
+    if (isWanted) partial.add(pool);
+
     const found = await requirePool(pool, (await chain.pin()).at).catch(() => null);
-    if (found === null || !PROTOCOLS[found.protocol].hasAaveBook) return null;
-    if (!loans && head >= SHORT_CHAIN) {
+    if (found === null) return null;
+    if (!PROTOCOLS[found.protocol].hasAaveBook) {
+      partial.delete(pool);
+      return null;
+    }
+    if (!isWanted) {
       say(
         `Add --loans to see what becomes of the loans of ${pool}. The first search for its borrowers can take an hour.`,
       );
@@ -40,14 +48,15 @@ export function bookReaderOf(
       options,
       otherWays,
     });
-    if (book.disagreeing.includes(pool)) {
-      partial.add(pool);
+
+    const aaveBook = findAaveBook(book, pool);
+    if (aaveBook?.disagreeing.length === 0) partial.delete(pool);
+    else
       say(
         `The loans of ${pool} were checked only in part, since those that were found do not add up to its debt: run this again to search on, ${otherWays}.`,
       );
-    }
 
-    return findAaveBook(book, pool);
+    return aaveBook;
   };
   return (pool, { hash, number }) => {
     const last = known.get(pool);

@@ -14,7 +14,6 @@ import type { TripwireSettings } from "../../../committee/jobs/tripwires/setting
 import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
-import { readLogSpan } from "../../live-pool/search.ts";
 import { watchPool } from "../../live-pool/tripwires.ts";
 import type { Reserve } from "../../protocols/draft.ts";
 
@@ -59,9 +58,7 @@ export async function findSecondPrices(
   const problems: string[] = [];
   try {
     const found = await findPools(pool, reserves, named, problems, (await chain.pin()).at);
-    const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
-    await requireNoOutage(watcher, chain);
-
+    const watcher = await watchWithoutOutage(pool, withExchanges(named, found), chain);
     const best = new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)]));
     const sources = withPayingAssets(withExchanges(named, best), watcher);
     const counting = reserves.map(({ token }) => {
@@ -88,16 +85,25 @@ export async function findSecondPrices(
   }
 }
 
-async function requireNoOutage({ depthFailures }: Watcher, chain: Chain): Promise<void> {
-  for (const failure of depthFailures as readonly Error[]) {
-    if (isOutage(failure.cause) && !(failure instanceof ChainError)) throw failure.cause;
-    if (!isOutage(failure)) continue;
+/** Curve's reader wraps the endpoint's error. */
+const listOutages = ({ depthFailures }: Watcher): ChainError[] =>
+  (depthFailures as readonly Error[])
+    .map((failure) => (failure instanceof ChainError ? failure : failure.cause))
+    .filter((error): error is ChainError => isOutage(error));
 
-    // An endpoint that gives no logs at all may refuse them with an HTTP error.
-    const { code, data } = failure as ChainError;
-    const mayBeRefusal = code === "NO_ENDPOINT" && data["pauseMs"] === undefined;
-    if (!mayBeRefusal || (await readLogSpan(chain, (await chain.pin()).block)) > 0) throw failure;
-  }
+/** Some endpoints refuse logs or old state in the words of an outage. Such an error is a refusal if it comes again. */
+async function watchWithoutOutage(pool: Hex, sources: Sources, chain: Chain): Promise<Watcher> {
+  const watch = (): Promise<Watcher> => watchPool({ pool, assets: {} }, sources, chain);
+  const first = await watch();
+  if (listOutages(first).length === 0) return first;
+
+  const second = await watch();
+  const outage = listOutages(second).find(
+    ({ code, data }) => code !== "NO_ENDPOINT" || data["pauseMs"] !== undefined,
+  );
+  if (outage !== undefined) throw outage;
+
+  return second;
 }
 
 function withExchanges(named: Sources, found: ReadonlyMap<Hex, readonly Hex[]>): Sources {

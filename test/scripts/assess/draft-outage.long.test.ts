@@ -29,10 +29,9 @@ async function aMarketWithADex() {
 
   return async (fail: (method: string) => void): Promise<number | string> => {
     const rpc = hardhatRpc(provider, 31_337, fail);
-    const { signal } = new AbortController();
     const pin = () => Promise.resolve({ block, at: { ...pinned, reader: rpc } });
 
-    return findSecondPrices(pool, reserves, {}, { chainId: 31_337, rpc, signal, pin }).then(
+    return findSecondPrices(pool, reserves, {}, { chainId: 31_337, rpc, signal: NEVER, pin }).then(
       ({ sources }) => Object.values(sources).flatMap(({ exchanges }) => exchanges).length,
       (error: unknown) => (error as ChainError).code,
     );
@@ -56,7 +55,7 @@ describe("A draft's DEX pools", function () {
     expect(await draft(() => undefined)).to.equal(2);
     expect(await draft(failOn("eth_call", "RPC_TIMEOUT", Infinity))).to.equal("RPC_TIMEOUT");
     expect(await draft(failOn("eth_getLogs", "RPC_TIMEOUT", Infinity))).to.equal("RPC_TIMEOUT");
-    expect(await draft(failOn("eth_getLogs", "NO_ENDPOINT", 1))).to.equal("NO_ENDPOINT");
+    expect(await draft(failOn("eth_getLogs", "NO_ENDPOINT", 1))).to.equal(2);
     expect(await draft(failOn("eth_getLogs", "NO_ENDPOINT", Infinity))).to.equal(0);
   });
 });

@@ -60,9 +60,12 @@ export async function findGateDue(address: Hex, listed: readonly Hex[], deps: Fu
   if (standing.admin !== address) {
     if (listed.includes(standing.admin)) return {};
 
-    return (await hasForeignRate(address, (views) => readPending(views, deps)))
-      ? { problem: FOREIGN_RATE }
-      : { problem: "it is not the admin of its rewards: make it that, or run config for the gate that is" };
+    const isPaid = await hasForeignRate(address, (views) => readPending(views, deps));
+    const first = isPaid ? "have their admin set their rate to 0 and " : "";
+
+    return {
+      problem: `it is not the admin of its rewards: ${first}make it that, or run config for the gate that is`,
+    };
   }
 
   // A gate that no longer follows a score still pays its staking contract.

@@ -198,7 +198,7 @@ describe("The nodes' calls of an incentive gate", () => {
 
     for (const admin of [owner, gate]) {
       await manager.setEmissionAdmin(reward, admin);
-      expect((await play(HIGH)).problems.join()).to.contain("set that rate to 0");
+      expect((await play(HIGH)).problems.join()).to.contain(" rate to 0");
     }
   });
 
