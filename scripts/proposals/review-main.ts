@@ -25,8 +25,8 @@ interface Reviews {
   readonly searched?: string;
   /** Whether the search of the governor's events is not finished. */
   readonly isPartial?: boolean;
-  /** The pools of which the reviews have found only some loans. */
-  readonly partialBooks?: ReadonlySet<string>;
+  /** Whether a simulation has failed, or has left out loans. */
+  readonly isIncomplete?: () => boolean;
 }
 
 export async function main(options: ReviewOptions): Promise<void> {
@@ -57,7 +57,7 @@ export async function main(options: ReviewOptions): Promise<void> {
 /** 1 says that the review failed, and 2 that the command line is wrong. */
 const EXIT_RISKY = 3;
 
-function failFrom(least: RiskClass, { proposals, isPartial = false, partialBooks }: Reviews): void {
+function failFrom(least: RiskClass, { proposals, isPartial = false, isIncomplete }: Reviews): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
     throw new ReviewError(
@@ -67,9 +67,9 @@ function failFrom(least: RiskClass, { proposals, isPartial = false, partialBooks
     throw new ReviewError(
       "The events that were not searched may give a proposal a worse class: allow more --requests, or name a --from-block that the search has reached.",
     );
-  if (count === 0 && partialBooks !== undefined && partialBooks.size > 0)
+  if (count === 0 && isIncomplete?.() === true)
     throw new ReviewError(
-      "The loans that were not found may give a proposal a worse class: run this again to search on, or name an endpoint that gives more blocks of logs at a time.",
+      "A failed simulation, or loans that were not found, may give a proposal a worse class: run this again, or name another endpoint.",
     );
   if (count === 0) return;
 
@@ -109,7 +109,7 @@ async function reviewerOf(
       chainId,
       block: dao.block,
       isPartial: dao.history.searchedFrom !== undefined,
-      partialBooks: reviewer.partialBooks,
+      isIncomplete: reviewer.isIncomplete,
     };
     const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
     if (draft) return { ...place, proposals: [await reviewer.reviewDraft(draft, { ...dao, timelock })] };

@@ -9,7 +9,6 @@ import { guessCarriedObstacles } from "../../committee/proposals/chain/obstacles
 import { withinLimits } from "../../committee/proposals/chain/payload.ts";
 import { draftSnapshot } from "../../committee/proposals/snapshot.ts";
 import { createPublished } from "../../committee/proposals/chain/published.ts";
-import { createSimulator } from "../../committee/proposals/chain/simulate.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { ReviewError } from "../../committee/lib/errors.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -24,7 +23,7 @@ import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { openLog } from "./events.ts";
-import { bookReaderOf, cacheIn } from "./sources.ts";
+import { cacheIn, openSimulator } from "./sources.ts";
 
 export { ReviewError };
 export type { Draft, Review };
@@ -66,8 +65,7 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       `There is no contract at ${governor} on chain ${chainId}: check --governor and --rpc.`,
     );
   const log = isGovernor ? await openLog(chain, governor, options) : null;
-  const partialBooks = new Set<Hex>();
-  const simulate = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options, partialBooks));
+  const { simulate, isIncomplete } = openSimulator(chain, options);
   const cache = cacheIn(join(options.cache, "published.json"));
   const published =
     options.sourcify === undefined ? undefined : createPublished(options.sourcify, chainId, cache);
@@ -121,5 +119,5 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       { proposer, isGovernor, hasOtherExecutor: options.executor !== undefined },
     );
 
-  return { read, reviewProposal, reviewDraft, log, partialBooks, tools: { simulate, published } };
+  return { read, reviewProposal, reviewDraft, log, isIncomplete, tools: { simulate, published } };
 }

@@ -2,6 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { z } from "zod";
 import type { FunctionCache } from "../../committee/proposals/chain/published.ts";
+import { createSimulator } from "../../committee/proposals/chain/simulate.ts";
+import type { Simulator } from "../../committee/proposals/chain/simulate.ts";
 import type { BookReader } from "../../committee/proposals/simulation/loans.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { AaveBook } from "../../committee/pool/aave/accounts.ts";
@@ -14,25 +16,21 @@ import { PROTOCOLS } from "../../committee/pool/protocols.ts";
 import type { ReadingOptions } from "./commands.ts";
 import { SHORT_CHAIN } from "./events.ts";
 
-/** Finds the borrowers as `assess` does, once for each pool and block. `partial` holds the pools whose loans were wanted, and are not all known. */
+/** Finds the borrowers as `assess` does, once for each pool and block. `uncounted` gets the pools of protocols whose loans it cannot value. */
 export function bookReaderOf(
   chain: Chain,
   { loans, cache }: ReadingOptions,
-  partial = new Set<Hex>(),
+  uncounted = new Set<string>(),
 ): BookReader {
   const known = new Map<Hex, { readonly hash: Hex; readonly book: Promise<AaveBook | null> }>();
   const read = async (pool: Hex, head: bigint): Promise<AaveBook | null> => {
-    const isWanted = loans || head < SHORT_CHAIN;
-    // A pool stays there whatever fails below.
-    if (isWanted) partial.add(pool);
-
     const found = await requirePool(pool, (await chain.pin()).at).catch(() => null);
     if (found === null) return null;
     if (!PROTOCOLS[found.protocol].hasAaveBook) {
-      partial.delete(pool);
+      uncounted.add(pool);
       return null;
     }
-    if (!isWanted) {
+    if (!loans && head >= SHORT_CHAIN) {
       say(
         `Add --loans to see what becomes of the loans of ${pool}. The first search for its borrowers can take an hour.`,
       );
@@ -50,8 +48,7 @@ export function bookReaderOf(
     });
 
     const aaveBook = findAaveBook(book, pool);
-    if (aaveBook?.disagreeing.length === 0) partial.delete(pool);
-    else
+    if (aaveBook?.disagreeing.length !== 0)
       say(
         `The loans of ${pool} were checked only in part, since those that were found do not add up to its debt: run this again to search on, ${otherWays}.`,
       );
@@ -63,6 +60,27 @@ export function bookReaderOf(
     const book = last?.hash === hash ? last.book : read(pool, number);
     known.set(pool, { hash, book });
     return book;
+  };
+}
+
+/** `isIncomplete` says whether a simulation has failed, or has left out loans that `--loans` asks for. */
+export function openSimulator(chain: Chain, options: ReadingOptions) {
+  const uncounted = new Set<string>();
+  const run = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options, uncounted));
+  let isIncomplete = false;
+
+  async function simulate(...args: Parameters<Simulator>): ReturnType<Simulator> {
+    const simulation = await run(...args);
+    const lacksLoans =
+      simulation === null || (simulation.unreadLoans ?? []).some((pool) => !uncounted.has(pool));
+
+    isIncomplete ||= run.hasFailed(args[0]) || (options.loans && lacksLoans);
+    return simulation;
+  }
+
+  return {
+    simulate: Object.assign(simulate, { hasFailed: run.hasFailed }),
+    isIncomplete: () => isIncomplete,
   };
 }
 

@@ -31,7 +31,7 @@ function openSection(title: string, { pool }: GuardedPool) {
     const [name] = quote(`\`${words}\``).slice(1, -1).split("(");
     const data = contract.interface.encodeFunctionData(contract.interface.getFunction(name!, args)!, args);
 
-    await pool.owner.sendTransaction({ to: contract.target as string, data });
+    await pool.owner.sendTransaction({ to: contract.target, data });
   }
 
   return { text, quote, call };
@@ -118,7 +118,7 @@ const liftOnVenus: Lifting = async (guarded, _, logs) => {
 
   const fields = isCore ? "uint96 indexed eMode, address indexed market" : "address market";
   for (const event of readEvents(logs, `NewCollateralFactor(${fields}, uint256 old, uint256)`)) {
-    const key = isCore ? [event["eMode"], event["market"]] : [event["market"]];
+    const key: unknown[] = isCore ? [event["eMode"], event["market"]] : [event["market"]];
     const present = await read<Result>(isCore ? "poolMarkets" : "markets", ...key);
     const threshold = present["liquidationThresholdMantissa"] as bigint;
 

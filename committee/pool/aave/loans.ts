@@ -237,11 +237,10 @@ async function readEModes(
 }
 
 /** Its `disagreeing` is empty only if its loans are all of the pool's debt, and the pool confirms them. */
-export function findAaveBook(
-  { disagreeing, sources, unreadDebtUsd = 0 }: PoolBook,
-  pool: Hex,
-): AaveBook | null {
+export function findAaveBook({ disagreeing, sources }: PoolBook, pool: Hex): AaveBook | null {
   const book = sources.get(pool) as AaveBook | undefined;
 
-  return book === undefined ? null : { ...book, disagreeing: unreadDebtUsd > 0 ? [pool] : disagreeing };
+  return book === undefined
+    ? null
+    : { ...book, disagreeing: stableDebtUsd(book.pool) > 0 ? [pool] : disagreeing };
 }

@@ -1,5 +1,6 @@
 import { Abi } from "../../../committee/lib/calls.ts";
 import { ChainError, isOutage } from "../../../committee/chain/errors.ts";
+import { isPause } from "../../../committee/chain/rpc.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { isHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -14,6 +15,8 @@ import type { TripwireSettings } from "../../../committee/jobs/tripwires/setting
 import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
+import { probeEndpoint } from "../../live-pool/probe.ts";
+import { askOf, readLogSpan } from "../../live-pool/search.ts";
 import { watchPool } from "../../live-pool/tripwires.ts";
 import type { Reserve } from "../../protocols/draft.ts";
 
@@ -58,7 +61,9 @@ export async function findSecondPrices(
   const problems: string[] = [];
   try {
     const found = await findPools(pool, reserves, named, problems, (await chain.pin()).at);
-    const watcher = await watchWithoutOutage(pool, withExchanges(named, found), chain);
+    const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
+    await requireNoOutage(watcher, chain);
+
     const best = new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)]));
     const sources = withPayingAssets(withExchanges(named, best), watcher);
     const counting = reserves.map(({ token }) => {
@@ -85,25 +90,21 @@ export async function findSecondPrices(
   }
 }
 
-/** Curve's reader wraps the endpoint's error. */
-const listOutages = ({ depthFailures }: Watcher): ChainError[] =>
-  (depthFailures as readonly Error[])
-    .map((failure) => (failure instanceof ChainError ? failure : failure.cause))
-    .filter((error): error is ChainError => isOutage(error));
+/** Some endpoints refuse in the words of an outage. An error counts as a refusal only if the probe finds that they lack what was asked. */
+async function requireNoOutage({ depthFailures }: Watcher, chain: Chain): Promise<void> {
+  for (const failure of depthFailures as readonly Error[]) {
+    // Curve's reader needs old state, and wraps the endpoint's error. Uniswap's needs logs.
+    const needsLogs = failure instanceof ChainError;
+    const error = (needsLogs ? failure : failure.cause) as ChainError;
+    if (!isOutage(error)) continue;
+    if (error.code !== "NO_ENDPOINT" || isPause(error)) throw error;
 
-/** Some endpoints refuse logs or old state in the words of an outage. Such an error is a refusal if it comes again. */
-async function watchWithoutOutage(pool: Hex, sources: Sources, chain: Chain): Promise<Watcher> {
-  const watch = (): Promise<Watcher> => watchPool({ pool, assets: {} }, sources, chain);
-  const first = await watch();
-  if (listOutages(first).length === 0) return first;
-
-  const second = await watch();
-  const outage = listOutages(second).find(
-    ({ code, data }) => code !== "NO_ENDPOINT" || data["pauseMs"] !== undefined,
-  );
-  if (outage !== undefined) throw outage;
-
-  return second;
+    const { block } = await chain.pin();
+    const isAble = needsLogs
+      ? (await readLogSpan(chain, block)) > 0
+      : (await probeEndpoint(askOf(chain), Number(block.number))).hasOldState;
+    if (isAble) throw error;
+  }
 }
 
 function withExchanges(named: Sources, found: ReadonlyMap<Hex, readonly Hex[]>): Sources {

@@ -54,41 +54,49 @@ describe("The commands about proposals", function () {
       expect(stdout).to.contain("the liquidation threshold of WETH from 83.0 % to 8.4 %");
     });
 
-    it("does not pass a lower threshold with --fail-from while it has not found the pool's loans", async () => {
-      const { provider } = world.connection;
-      const hideLoans = async (request: {
-        method: string;
-        params?: readonly unknown[];
-      }): Promise<unknown> => {
-        const answer: unknown = await provider.request(request);
-
-        return request.method === "eth_getLogs" &&
-          !JSON.stringify(request.params).includes(world.governor.toLowerCase())
+    const FAULTS: Readonly<Record<string, (method: string, params: unknown[]) => unknown>> = {
+      "it has not found the pool's loans": (method, params) =>
+        method === "eth_getLogs" && !JSON.stringify(params).includes(world.governor.toLowerCase())
           ? []
-          : answer;
-      };
-      const blind = await serveRpc({ request: hideLoans, on: () => undefined }, 0);
-      const file = world.write("cut.json", [
-        { to: world.aave.configurator.target, data: call(TERMS, world.weth, 80_00, 82_90, 105_00) },
-      ]);
-      const words = [file, "--governor", world.governor, "--loans", "--fail-from", "Elevated"];
+          : undefined,
 
-      const partial = await world.breakwater(
-        "review",
-        "--rpc",
-        `http://127.0.0.1:${blind.port}`,
-        "--cache",
-        "blind",
-        ...words,
-      );
-      await blind.close();
+      "the endpoint refuses to simulate": (method, params) => {
+        if (method === "eth_call" && params.length > 2) throw new Error("State overrides are not supported.");
+      },
+    };
 
-      expect(
-        [partial.code, partial.stderr.includes("loans that were not found")],
-        partial.stderr,
-      ).to.deep.equal([1, true]);
-      expect((await review(...words)).code).to.equal(0);
-    });
+    for (const [place, [why, tamper]] of Object.entries(FAULTS).entries())
+      it(`does not pass a lower threshold with --loans and --fail-from while ${why}`, async () => {
+        const request = async (asked: { method: string; params: unknown[] }): Promise<unknown> =>
+          tamper(asked.method, asked.params) ?? world.connection.provider.request(asked);
+        const faulty = await serveRpc({ request, on: () => undefined }, 0);
+        const cut = {
+          to: world.aave.configurator.target,
+          data: call(TERMS, world.weth, 80_00, 82_90, 105_00),
+        };
+        const words = [
+          world.write("cut.json", [cut]),
+          "--governor",
+          world.governor,
+          "--loans",
+          "--fail-from",
+          "Strict",
+        ];
+
+        const rpc = `http://127.0.0.1:${faulty.port}`;
+        const { code, stderr } = await world.breakwater(
+          "review",
+          "--rpc",
+          rpc,
+          "--cache",
+          `cache-${place}`,
+          ...words,
+        );
+        await faulty.close();
+
+        expect([code, stderr.includes("may give a proposal a worse class")], stderr).to.deep.equal([1, true]);
+        expect((await review(...words)).code).to.equal(0);
+      });
 
     it("reads a Governor Bravo: its calls, votes, quorum and earlier proposals", async () => {
       const { token, timelock } = world.dao;
