@@ -69,7 +69,7 @@ function failFrom(least: RiskClass, { proposals, isPartial = false, isIncomplete
     );
   if (count === 0 && isIncomplete?.() === true)
     throw new ReviewError(
-      "A failed simulation, or loans that were not found, may give a proposal a worse class: run this again, or name another endpoint.",
+      "Calls that were not simulated, or loans that were not found, may give a proposal a worse class: run this again, or name another endpoint. Debt at a stable rate is never found, so leave out --loans for such a pool.",
     );
   if (count === 0) return;
 

@@ -63,7 +63,7 @@ export function bookReaderOf(
   };
 }
 
-/** `isIncomplete` says whether a simulation has failed, or has left out loans that `--loans` asks for. */
+/** `isIncomplete` says whether calls could not be simulated, or loans are missing that `--loans` asks for. */
 export function openSimulator(chain: Chain, options: ReadingOptions) {
   const uncounted = new Set<string>();
   const run = createSimulator({ warn: () => undefined }, bookReaderOf(chain, options, uncounted));
@@ -71,10 +71,9 @@ export function openSimulator(chain: Chain, options: ReadingOptions) {
 
   async function simulate(...args: Parameters<Simulator>): ReturnType<Simulator> {
     const simulation = await run(...args);
-    const lacksLoans =
-      simulation === null || (simulation.unreadLoans ?? []).some((pool) => !uncounted.has(pool));
+    const lacksLoans = simulation?.unreadLoans?.some((pool) => !uncounted.has(pool)) === true;
 
-    isIncomplete ||= run.hasFailed(args[0]) || (options.loans && lacksLoans);
+    isIncomplete ||= simulation === null || (options.loans && lacksLoans);
     return simulation;
   }
 

@@ -242,5 +242,5 @@ export function findAaveBook({ disagreeing, sources }: PoolBook, pool: Hex): Aav
 
   return book === undefined
     ? null
-    : { ...book, disagreeing: stableDebtUsd(book.pool) > 0 ? [pool] : disagreeing };
+    : { ...book, disagreeing: book.pool.stable?.some(Boolean) === true ? [pool] : disagreeing };
 }

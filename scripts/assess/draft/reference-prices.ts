@@ -1,6 +1,4 @@
 import { Abi } from "../../../committee/lib/calls.ts";
-import { ChainError, isOutage } from "../../../committee/chain/errors.ts";
-import { isPause } from "../../../committee/chain/rpc.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { isHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -15,9 +13,8 @@ import type { TripwireSettings } from "../../../committee/jobs/tripwires/setting
 import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
-import { probeEndpoint } from "../../live-pool/probe.ts";
-import { askOf, readLogSpan } from "../../live-pool/search.ts";
 import { watchPool } from "../../live-pool/tripwires.ts";
+import { tellRefusals, throwOutage } from "./outages.ts";
 import type { Reserve } from "../../protocols/draft.ts";
 
 type Sources = TripwireSettings["assets"];
@@ -56,13 +53,14 @@ export async function findSecondPrices(
   pool: Hex,
   reserves: readonly Reserve[],
   named: Sources,
-  chain: Chain,
+  endpoint: Chain,
 ): Promise<SecondPrices> {
+  const chain = tellRefusals(endpoint);
   const problems: string[] = [];
   try {
     const found = await findPools(pool, reserves, named, problems, (await chain.pin()).at);
     const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
-    await requireNoOutage(watcher, chain);
+    throwOutage(watcher.depthFailures);
 
     const best = new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)]));
     const sources = withPayingAssets(withExchanges(named, best), watcher);
@@ -82,28 +80,10 @@ export async function findSecondPrices(
     }
     return { sources, counting: new Map(counting), problems: [...new Set(problems)] };
   } catch (error) {
-    // An outage says nothing of the DEX pools.
-    if (isOutage(error)) throw error;
+    throwOutage([error]);
 
     const problem = `No DEX pool was drafted, and no reference price checked. ${messageOf(error)}`;
     return { sources: named, counting: new Map(), problems: [problem] };
-  }
-}
-
-/** Some endpoints refuse in the words of an outage. An error counts as a refusal only if the probe finds that they lack what was asked. */
-async function requireNoOutage({ depthFailures }: Watcher, chain: Chain): Promise<void> {
-  for (const failure of depthFailures as readonly Error[]) {
-    // Curve's reader needs old state, and wraps the endpoint's error. Uniswap's needs logs.
-    const needsLogs = failure instanceof ChainError;
-    const error = (needsLogs ? failure : failure.cause) as ChainError;
-    if (!isOutage(error)) continue;
-    if (error.code !== "NO_ENDPOINT" || isPause(error)) throw error;
-
-    const { block } = await chain.pin();
-    const isAble = needsLogs
-      ? (await readLogSpan(chain, block)) > 0
-      : (await probeEndpoint(askOf(chain), Number(block.number))).hasOldState;
-    if (isAble) throw error;
   }
 }
 

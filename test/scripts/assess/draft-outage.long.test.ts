@@ -11,7 +11,7 @@ import { aUniswapFactory } from "../../committee/jobs/tripwires/aUniswapPool.ts"
 import { NEVER, aLendingPool } from "../../committee/pool/aLendingPool.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 
-type Failing = (method: string, params: readonly unknown[]) => void;
+type Failing = (method: string, params: readonly unknown[]) => unknown;
 
 /** Aave with a deep pool on Uniswap and one on Curve. Resolves with what drafts its DEX pools while `fail` spoils requests. */
 async function aMarketWithADex() {
@@ -41,21 +41,25 @@ async function aMarketWithADex() {
   const { reserves } = await readMarket(pool, { ...pinned, reader: hardhatRpc(provider) });
 
   return async (fail: Failing): Promise<number | string> => {
-    const rpc = hardhatRpc(provider, 31_337, fail);
-    const { signal } = new AbortController();
+    const rpc = hardhatRpc(provider, 31_337, (method, params) => {
+      fail(method, params);
+    });
     const pin = () => Promise.resolve({ block, at: { ...pinned, reader: rpc } });
 
-    return findSecondPrices(pool, reserves, {}, { chainId: 31_337, rpc, signal, pin }).then(
+    return findSecondPrices(pool, reserves, {}, { chainId: 31_337, rpc, signal: NEVER, pin }).then(
       ({ sources }) => Object.values(sources).flatMap(({ exchanges }) => exchanges).length,
       (error: unknown) => (error as ChainError).code,
     );
   };
 }
 
+/** Of some hundred requests. With 1, the tests take four minutes. */
+const STRIDE = 17;
+
 const NEEDS = {
-  logs: (method: string): boolean => method === "eth_getLogs",
+  logs: (method: string, _: readonly unknown[]): boolean => method === "eth_getLogs",
   "old state": (method: string, [, block]: readonly unknown[]): boolean =>
-    /call|Balance/.test(method) && typeof block === "string" && block.startsWith("0x"),
+    method === "eth_call" && typeof block === "string" && block.startsWith("0x"),
 };
 
 describe("A draft's DEX pools", function () {
@@ -67,18 +71,29 @@ describe("A draft's DEX pools", function () {
     expect(await draft(() => undefined)).to.equal(4);
   });
 
+  const fail = (code: "NO_ENDPOINT" | "RPC_TIMEOUT"): never => {
+    throw new ChainError(code, "It does not answer.");
+  };
+
+  it("are not drafted while the endpoint is down, or times out", async () => {
+    expect(await draft(() => fail("NO_ENDPOINT"))).to.equal("NO_ENDPOINT");
+
+    for (const isAsked of Object.values(NEEDS))
+      expect(await draft((...request) => isAsked(...request) && fail("RPC_TIMEOUT"))).to.equal("RPC_TIMEOUT");
+  });
+
   for (const [need, isAsked] of Object.entries(NEEDS))
-    it(`are left out if the endpoint gives no ${need}, but never because of an outage`, async () => {
-      function fail(code: "NO_ENDPOINT" | "RPC_TIMEOUT", times: number): Failing {
-        let left = times;
+    it(`are the same, or an error, whichever request fails once on an endpoint that gives no ${need}`, async () => {
+      let requests = 0;
+      const draftFailing = (place: number): Promise<number | string> => {
+        requests = 0;
+        return draft((...request) => (++requests === place || isAsked(...request)) && fail("NO_ENDPOINT"));
+      };
 
-        return (method, params) => {
-          if (isAsked(method, params) && left-- > 0) throw new ChainError(code, "It does not answer.");
-        };
-      }
+      expect(await draftFailing(0)).to.equal(2);
 
-      expect(await draft(fail("RPC_TIMEOUT", Infinity))).to.equal("RPC_TIMEOUT");
-      expect(await draft(fail("NO_ENDPOINT", 1))).to.equal("NO_ENDPOINT");
-      expect(await draft(fail("NO_ENDPOINT", Infinity))).to.equal(2);
+      const all = requests;
+      for (let place = 1; place <= all; place += STRIDE)
+        expect(await draftFailing(place), `request ${place}`).to.be.oneOf([2, "NO_ENDPOINT"]);
     });
 });

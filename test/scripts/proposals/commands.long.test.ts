@@ -60,13 +60,15 @@ describe("The commands about proposals", function () {
           ? []
           : undefined,
 
-      "the endpoint refuses to simulate": (method, params) => {
-        if (method === "eth_call" && params.length > 2) throw new Error("State overrides are not supported.");
+      "the endpoint refuses to simulate": (method, [sent, , overrides]) => {
+        const isMulticall = /^0xca11/i.test((sent as { to?: string } | undefined)?.to ?? "");
+        if (method === "eth_call" && overrides !== undefined && !isMulticall)
+          throw Object.assign(new Error("header not found"), { code: -32_000 });
       },
     };
 
     for (const [place, [why, tamper]] of Object.entries(FAULTS).entries())
-      it(`does not pass a lower threshold with --loans and --fail-from while ${why}`, async () => {
+      it(`does not pass a lower threshold with --fail-from while ${why}`, async () => {
         const request = async (asked: { method: string; params: unknown[] }): Promise<unknown> =>
           tamper(asked.method, asked.params) ?? world.connection.provider.request(asked);
         const faulty = await serveRpc({ request, on: () => undefined }, 0);
@@ -78,7 +80,7 @@ describe("The commands about proposals", function () {
           world.write("cut.json", [cut]),
           "--governor",
           world.governor,
-          "--loans",
+          ...(why.endsWith("loans") ? ["--loans"] : []),
           "--fail-from",
           "Strict",
         ];
