@@ -48,7 +48,10 @@ export async function main(options: ReviewOptions): Promise<void> {
     if (options.page) await serve(reviews, review, options.port ?? 0);
     else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
     if (missing !== undefined && !options.page) throw new ReviewError(missing);
-    if (options["fail-from"] !== undefined) failFrom(options["fail-from"], reviews);
+    if (options["fail-from"] !== undefined) {
+      const skipsLoans = options.loans && draft?.actions.some(({ delegatecall }) => delegatecall) === true;
+      failFrom(options["fail-from"], reviews, skipsLoans);
+    }
   } finally {
     chain?.rpc.close();
   }
@@ -57,7 +60,11 @@ export async function main(options: ReviewOptions): Promise<void> {
 /** 1 says that the review failed, and 2 that the command line is wrong. */
 const EXIT_RISKY = 3;
 
-function failFrom(least: RiskClass, { proposals, isPartial = false, isIncomplete }: Reviews): void {
+function failFrom(
+  least: RiskClass,
+  { proposals, isPartial = false, isIncomplete }: Reviews,
+  skipsLoans: boolean,
+): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
     throw new ReviewError(
@@ -69,7 +76,11 @@ function failFrom(least: RiskClass, { proposals, isPartial = false, isIncomplete
     );
   if (count === 0 && isIncomplete?.() === true)
     throw new ReviewError(
-      "Calls that were not simulated, or loans that were not found, may give a proposal a worse class: run this again, or name another endpoint. Debt at a stable rate is never found, so leave out --loans for such a pool.",
+      "Calls that were not simulated, or loans that were not found, may give a proposal a worse class: see what the review has not checked. Run this again, or name an endpoint that takes state overrides.",
+    );
+  if (count === 0 && skipsLoans)
+    throw new ReviewError(
+      "A delegatecall is not simulated, so its effect on the loans is unknown: list the calls one by one.",
     );
   if (count === 0) return;
 

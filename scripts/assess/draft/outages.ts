@@ -1,52 +1,72 @@
 // A draft is reviewed and kept, so an outage must not look like a missing DEX pool.
 import { ChainError, isOutage } from "../../../committee/chain/errors.ts";
 import { isPause } from "../../../committee/chain/rpc.ts";
+import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Chain } from "../../command-line/chain.ts";
 
+export interface WatchedChain extends Chain {
+  /** Throws the first outage that a request has met, or else that is among these errors. The readers swallow both. */
+  throwOutage(errors: readonly unknown[]): void;
+}
+
+/** A range that is too wide is asked again in parts. */
 const mayBeRefusal = (error: unknown): error is ChainError =>
-  error instanceof ChainError && error.code === "NO_ENDPOINT" && !isPause(error);
+  error instanceof ChainError &&
+  (error.code === "NO_ENDPOINT" || error.code === "RPC_REFUSED") &&
+  error.data["tooMuch"] !== true &&
+  !isPause(error);
 
 /**
- * Some endpoints refuse logs or old state in the words of an outage. This chain takes a request for refused if it fails twice,
- * while the endpoint answers another before and after the second try.
+ * Endpoints refuse and fail in the same words. This chain takes a request for refused only if it fails twice, while the
+ * endpoint answers another before and after the second try.
  */
-export function tellRefusals(chain: Chain): Chain {
+export function watchForOutages(chain: Chain): WatchedChain {
   const { rpc: plain, signal } = chain;
+  const seen: unknown[] = [];
 
-  async function ask<Answer>(request: () => Promise<Answer>, isRepeated = false): Promise<Answer> {
+  async function requireAnswers(): Promise<void> {
+    await plain.head(signal).catch((error: unknown) => {
+      throw new ChainError("NO_ENDPOINT", messageOf(error));
+    });
+  }
+
+  async function askTwice<Answer>(request: () => Promise<Answer>, isRepeated = false): Promise<Answer> {
     try {
       return await request();
     } catch (error) {
       if (!mayBeRefusal(error)) throw error;
 
-      await plain.head(signal);
+      await requireAnswers();
       if (isRepeated) throw new ChainError("RPC_REFUSED", error.message, error.data);
 
-      return ask(request, true);
+      return askTwice(request, true);
     }
   }
 
+  /** A search of logs goes on after a timeout with a smaller range, and fails by itself if that does not help. */
+  const ask = <Answer>(request: () => Promise<Answer>, isSearch = false): Promise<Answer> =>
+    askTwice(request).catch((error: unknown) => {
+      if (!isSearch) seen.push(error);
+      throw error;
+    });
+
   const rpc: Chain["rpc"] = {
-    send: (...request) => ask(() => plain.send(...request)),
+    send: (...request) => ask(() => plain.send(...request), request[0] === "eth_getLogs"),
     call: (...request) => ask(() => plain.call(...request)),
-    block: (...request) => plain.block(...request),
-    head: (until) => plain.head(until),
+    block: (...request) => ask(() => plain.block(...request)),
+    head: (until) => ask(() => plain.head(until)),
     close: () => undefined,
   };
 
   async function pin(): ReturnType<Chain["pin"]> {
-    const { block, at } = await chain.pin();
+    const { block, at } = await ask(() => chain.pin());
 
     return { block, at: { ...at, reader: rpc } };
   }
 
-  return { ...chain, rpc, pin };
-}
-
-/** Throws the first outage among these errors, also one that a reader has wrapped in its own. */
-export function throwOutage(errors: readonly unknown[]): void {
-  for (const error of errors) {
-    if (isOutage(error)) throw error;
-    if (error instanceof Error && !(error instanceof ChainError) && isOutage(error.cause)) throw error.cause;
+  function throwOutage(errors: readonly unknown[]): void {
+    for (const error of [...seen, ...errors]) if (isOutage(error)) throw error;
   }
+
+  return { ...chain, rpc, pin, throwOutage };
 }

@@ -14,7 +14,7 @@ import { restsOnMore } from "../../../committee/jobs/tripwires/sources.ts";
 import type { Watcher } from "../../../committee/jobs/tripwires/watcher.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { watchPool } from "../../live-pool/tripwires.ts";
-import { tellRefusals, throwOutage } from "./outages.ts";
+import { watchForOutages } from "./outages.ts";
 import type { Reserve } from "../../protocols/draft.ts";
 
 type Sources = TripwireSettings["assets"];
@@ -55,12 +55,12 @@ export async function findSecondPrices(
   named: Sources,
   endpoint: Chain,
 ): Promise<SecondPrices> {
-  const chain = tellRefusals(endpoint);
+  const chain = watchForOutages(endpoint);
   const problems: string[] = [];
   try {
     const found = await findPools(pool, reserves, named, problems, (await chain.pin()).at);
     const watcher = await watchPool({ pool, assets: {} }, withExchanges(named, found), chain);
-    throwOutage(watcher.depthFailures);
+    chain.throwOutage(watcher.depthFailures);
 
     const best = new Map([...found].map(([token, pools]) => [token, bestOf(token, pools, watcher)]));
     const sources = withPayingAssets(withExchanges(named, best), watcher);
@@ -80,7 +80,7 @@ export async function findSecondPrices(
     }
     return { sources, counting: new Map(counting), problems: [...new Set(problems)] };
   } catch (error) {
-    throwOutage([error]);
+    chain.throwOutage([error]);
 
     const problem = `No DEX pool was drafted, and no reference price checked. ${messageOf(error)}`;
     return { sources: named, counting: new Map(), problems: [problem] };

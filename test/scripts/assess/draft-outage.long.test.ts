@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { readResult } from "../../../committee/chain/answers.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import {
@@ -62,6 +63,10 @@ const NEEDS = {
     method === "eth_call" && typeof block === "string" && block.startsWith("0x"),
 };
 
+/** The trace of an oracle runs code that has no address. */
+const isTrace = (method: string, [call]: readonly unknown[]): boolean =>
+  method === "eth_call" && !("to" in (call as object));
+
 describe("A draft's DEX pools", function () {
   this.timeout(120_000);
   let draft: Awaited<ReturnType<typeof aMarketWithADex>>;
@@ -75,10 +80,33 @@ describe("A draft's DEX pools", function () {
     throw new ChainError(code, "It does not answer.");
   };
 
+  /** As the node reads a provider's own reply. */
+  const reply = (method: string, status: number, code: number, message: string): unknown =>
+    readResult({ host: "provider", method } as Parameters<typeof readResult>[0], {
+      status,
+      retryAfterMs: null,
+      text: JSON.stringify({ error: { code, message } }),
+    });
+
+  it("survive one error with a code of its own, but not a lasting one", async () => {
+    for (const isAsked of Object.values(NEEDS)) {
+      let left = 1;
+      const failOnce: Failing = (method, params) =>
+        isAsked(method, params) && left-- > 0 && reply(method, 200, -32_000, "header not found");
+
+      expect(await draft(failOnce)).to.equal(4);
+    }
+
+    let answered = 0;
+    const breakDown: Failing = (method) =>
+      ++answered > 3 && reply(method, 503, -32_011, "no backend is healthy");
+    expect(await draft(breakDown)).to.equal("NO_ENDPOINT");
+  });
+
   it("are not drafted while the endpoint is down, or times out", async () => {
     expect(await draft(() => fail("NO_ENDPOINT"))).to.equal("NO_ENDPOINT");
 
-    for (const isAsked of Object.values(NEEDS))
+    for (const isAsked of [...Object.values(NEEDS), isTrace])
       expect(await draft((...request) => isAsked(...request) && fail("RPC_TIMEOUT"))).to.equal("RPC_TIMEOUT");
   });
 

@@ -4,12 +4,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { parseEther, toBeHex } from "ethers";
+import { dataLength, parseEther, solidityPacked, toBeHex } from "ethers";
 import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import type { Review } from "../../../scripts/proposals/reviewer.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
 import { aGovernedMarket } from "./aGovernedMarket.ts";
 
+/** Safe's MultiSendCallOnly 1.3.0. */
+const MULTI_SEND = "0x40A2aCCbd92BCA938b02010E17A5b8929b49130D";
 const THIEF = `0x${"5e".repeat(20)}`;
 const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
 
@@ -99,6 +101,26 @@ describe("The commands about proposals", function () {
         expect([code, stderr.includes("may give a proposal a worse class")], stderr).to.deep.equal([1, true]);
         expect((await review(...words)).code).to.equal(0);
       });
+
+    it("does not pass a Safe's delegatecall with --loans, because it is not simulated", async () => {
+      const cut = call(TERMS, world.weth, 80_00, 82_90, 105_00);
+      const packed = solidityPacked(
+        ["uint8", "address", "uint256", "uint256", "bytes"],
+        [0, world.aave.configurator.target, 0, dataLength(cut), cut],
+      );
+      const batch = { to: MULTI_SEND, value: "0", data: call("multiSend(bytes)", packed), operation: 1 };
+      const words = [
+        world.write("batch.json", batch),
+        "--executor",
+        await world.dao.timelock.getAddress(),
+        "--fail-from",
+        "Strict",
+      ];
+
+      const { code, stderr } = await review(...words, "--loans");
+      expect([code, stderr.includes("list the calls one by one")], stderr).to.deep.equal([1, true]);
+      expect((await review(...words)).code).to.equal(0);
+    });
 
     it("reads a Governor Bravo: its calls, votes, quorum and earlier proposals", async () => {
       const { token, timelock } = world.dao;
