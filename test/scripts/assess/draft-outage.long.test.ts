@@ -57,8 +57,8 @@ async function aMarketWithADex() {
 /** Of some hundred requests. With 1, the tests take four minutes. */
 const STRIDE = 17;
 
-const NEEDS = {
-  logs: (method: string, _: readonly unknown[]): boolean => method === "eth_getLogs",
+const NEEDS: Readonly<Record<string, (method: string, params: readonly unknown[]) => boolean>> = {
+  logs: (method: string): boolean => method === "eth_getLogs",
   "old state": (method: string, [, block]: readonly unknown[]): boolean =>
     method === "eth_call" && typeof block === "string" && block.startsWith("0x"),
 };
@@ -82,11 +82,14 @@ describe("A draft's DEX pools", function () {
 
   /** As the node reads a provider's own reply. */
   const reply = (method: string, status: number, code: number, message: string): unknown =>
-    readResult({ host: "provider", method } as Parameters<typeof readResult>[0], {
-      status,
-      retryAfterMs: null,
-      text: JSON.stringify({ error: { code, message } }),
-    });
+    readResult(
+      { host: "provider", method },
+      {
+        status,
+        retryAfterMs: null,
+        text: JSON.stringify({ error: { code, message } }),
+      },
+    );
 
   it("survive one error with a code of its own, but not a lasting one", async () => {
     for (const isAsked of Object.values(NEEDS)) {

@@ -72,7 +72,7 @@ describe("The commands about proposals", function () {
     for (const [place, [why, tamper]] of Object.entries(FAULTS).entries())
       it(`does not pass a lower threshold with --fail-from while ${why}`, async () => {
         const request = async (asked: { method: string; params: unknown[] }): Promise<unknown> =>
-          tamper(asked.method, asked.params) ?? world.connection.provider.request(asked);
+          tamper(asked.method, asked.params) ?? (await world.connection.provider.request(asked));
         const faulty = await serveRpc({ request, on: () => undefined }, 0);
         const cut = {
           to: world.aave.configurator.target,

@@ -1,5 +1,5 @@
-// What keeps a gate from stopping rewards, or an edge of the treasury from moving funds. It does not depend on the score, so it is known before a crash.
-// The health check and Markets both ask here.
+// What keeps a gate from stopping rewards, or an edge of the treasury from moving funds. It does not depend on the score, so
+// it is known before a crash. The health check, `check` and Markets all ask here.
 import type { Answers } from "../../../chain/views.ts";
 import { distributorAbi } from "../../../drafts/funds.ts";
 import { gateAbi, rebalancerAbi } from "../../../lib/abi.ts";
