@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { id, toQuantity } from "ethers";
+import { ZeroHash, id, toQuantity } from "ethers";
 import { network } from "hardhat";
 import { readChain } from "../../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../../scripts/assess/files.ts";
@@ -37,6 +37,9 @@ const SEIZURE = id("AbsorbCollateral(address,address,address,uint256,uint256)");
 /** The search for borrowers, and not that for the last day's write-offs. */
 const isSearch = ({ method, params }: Request): boolean =>
   method === "eth_getLogs" && !JSON.stringify(params).includes(SEIZURE);
+
+/** The probe of the range of logs asks for a topic that no event has. */
+const isProbe = ({ params }: Request): boolean => JSON.stringify(params).includes(ZeroHash);
 
 describe("npx breakwater assess on a chain", () => {
   const folder = aFolder();
@@ -267,7 +270,11 @@ describe("npx breakwater assess on a chain", () => {
     const pool = await serve([15_000n]);
     let forgotten: string | undefined;
     endpoint.refuse = ({ method, params }) => {
-      const isOfAccounts = method === "eth_call" && endpoint.asked.slice(from).filter(isSearch).length > 1;
+      const searches = endpoint.asked
+        .slice(from)
+        .filter(isSearch)
+        .filter((one) => !isProbe(one));
+      const isOfAccounts = method === "eth_call" && searches.length > 0;
       if (isOfAccounts && forgotten === undefined) {
         forgotten = JSON.stringify(params[1]);
         void endpoint.provider.request({ method: "evm_mine" });
