@@ -143,9 +143,11 @@ describe("RiskOracle.submit: accepted", () => {
     await mineNextRound(ethers, suite);
     const { hash } = await suite.oracle.submit(await report(suite));
     const trace = (await ethers.provider.send("debug_traceTransaction", [hash])) as {
-      structLogs: { op: string }[];
+      structLogs: { op: string; stack: string[] }[];
     };
-    expect(trace.structLogs.filter(({ op }) => op === "SSTORE").length).to.equal(2);
+    // The build for coverage is not optimised, and writes one of them twice.
+    const slots = trace.structLogs.flatMap(({ op, stack }) => (op === "SSTORE" ? stack.slice(-1) : []));
+    expect(new Set(slots).size).to.equal(2);
   });
 
   it("stores the markets that the mask names and no other", async () => {

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ZeroHash } from "ethers";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Assessment } from "../../../scripts/assess/types.ts";
@@ -118,6 +119,9 @@ describe("npx breakwater assess on an Aave with the reserves of Ethereum Core", 
   it("refuses a shock to an asset that the pool lacks before it searches for borrowers", async () => {
     endpoint.asked.length = 0;
     expect(await refusalOf(...on(core.pool), "--shock", "DOGE=-20")).to.match(/^--shock names DOGE/);
-    expect(endpoint.asked.map(({ method }) => method)).not.to.include("eth_getLogs");
+
+    // The probe of the range of logs asks for a topic that no event has.
+    const asked = endpoint.asked.filter(({ params }) => !JSON.stringify(params).includes(`["${ZeroHash}"]`));
+    expect(asked.map(({ method }) => method)).not.to.include("eth_getLogs");
   });
 });

@@ -91,7 +91,7 @@ async function readSeat(
   if (seat === undefined)
     throw refusal(
       governor,
-      `uses a timelock (${timelock}) that has no role for a canceller, and it has no guardian's seat`,
+      `uses a Compound timelock (${timelock}) that has no role for a canceller, and it has no guardian's seat`,
     );
 
   await requireAnswer(reader, governor, seat.holder(governor));
