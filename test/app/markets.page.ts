@@ -87,7 +87,7 @@ describe("The tab Markets", () => {
       await says(page, "Latest step");
       const text = (await page.getByRole("listitem").filter({ hasText: "Latest step" }).textContent())!;
       const parts = [
-        /Latest step, 2\shours ago: Lowered it to 76/,
+        /Latest step, 2\sh ago: Lowered it to 76/,
         latest.txHash,
         /First step: Lowered it to 79/,
         cause.txHash,
