@@ -135,6 +135,32 @@ describe("PauseGuardian.emergencyRaise, its order", () => {
     });
   }
 
+  it("G4 works again if others lower the ladder and raise it back, unless the orders were voided", async () => {
+    const { guardian, pauseAdapter, brake, id, order, sign, rung } =
+      await networkHelpers.loadFixture(fixture);
+    await pauseAdapter.setRung(assetAt(0), RUNG.borrowOff);
+    const signed = await order({ from: RUNG.borrowOff });
+    const signatures = await sign(signed);
+
+    await pauseAdapter.setRung(assetAt(0), RUNG.none);
+    await expect(guardian.emergencyRaise(signed, signatures)).to.be.revertedWithCustomError(
+      guardian,
+      "LadderMoved",
+    );
+
+    await pauseAdapter.setRung(assetAt(0), RUNG.borrowOff);
+    const raisedBack = await networkHelpers.takeSnapshot();
+    await guardian.emergencyRaise(signed, signatures);
+    expect(await rung()).to.equal(RUNG.freeze);
+
+    await raisedBack.restore();
+    await guardian.connect(brake).voidOrders(id);
+    await expect(guardian.emergencyRaise(signed, signatures)).to.be.revertedWithCustomError(
+      guardian,
+      "WrongNonce",
+    );
+  });
+
   for (const ahead of [-1n, 1n]) {
     it(`G4 reverts with WrongNonce on the ${ahead < 0n ? "last" : "next"} nonce`, async () => {
       const { guardian, raise, order } = await networkHelpers.loadFixture(fixture);

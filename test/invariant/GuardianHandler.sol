@@ -229,7 +229,8 @@ abstract contract GuardianHandler is OrderForge {
         bool within = spent < EMERGENCY_BUDGET;
         bool used = _send(draft);
         if (used && !alive) ++broken[4];
-        if (used && draft.resets != its.resets) ++broken[4];
+        // The guardian cannot see a reset once somebody else has raised the ladder back to where the order was signed.
+        if (used && draft.resets != its.resets && !its.byHand) ++broken[4];
         if (used && (!timely || !within)) ++broken[5];
         if (rungOf(draft.market) != (used ? draft.order.rung : from)) ++broken[1];
         if (!used && alive && timely && within) ++refused;
