@@ -119,7 +119,7 @@ async function diagnoseGovernor(given: GovernorInput, oracle?: Hex): Promise<str
   await assertGovernor(config.governor, at);
 
   const requests = block.number - BigInt(config.fromBlock) <= MOST_READ ? 1 : await countRequests(given);
-  const cost = `Its events since block ${config.fromBlock} take about ${requests.toLocaleString("en-US")} requests at each start, and twice that for a member that cancels. Until the node has them all, it may miss an older proposal, signs no score for any, and is not healthy`;
+  const cost = `Its events since block ${config.fromBlock} take about ${requests.toLocaleString("en-US")} requests at each start, and twice that for a member that cancels. Until the node has them all, it may miss an older proposal, flags its scores of proposals as degraded, and is not healthy`;
   if (requests > MOST_REQUESTS)
     throw new Error(
       `${cost}. Name an endpoint that gives more blocks of logs at a time, or a later "fromBlock", which all members must share`,

@@ -43,20 +43,19 @@ export class NodeLog implements GovernorLog {
   }
 
   /** Of a long history, it gives the newest part. */
-  read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
-    return this.#read(
-      block,
-      signal,
-      ({ requests, failure }) => requests < AWAITED_REQUESTS && failure === null,
-    );
-  }
+  async read(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
+    const { clock, pollMs } = this.#deps;
+    const history = await this.#log.read(block, signal);
+    if (history.searchedFrom === undefined) return history;
 
-  /** The search goes on if the signal fires, so a later call waits only for the rest. */
-  async readWhole(block: Block, signal: AbortSignal): Promise<GovernorHistory> {
-    for (;;) {
-      const history = await this.#read(block, signal, () => true);
-      if (history.searchedFrom === undefined) return history;
-    }
+    this.#stop.throwIfAborted();
+    const search = this.#search ?? this.#beginSearch();
+    const isAwaited = (): boolean =>
+      this.#search === search && search.requests < AWAITED_REQUESTS && search.failure === null;
+    if (!isAwaited()) return history;
+
+    while (isAwaited()) await clock.sleep(pollMs, signal);
+    return this.#log.read(block, signal);
   }
 
   searchAgain(since: bigint, onFound: () => void, signal: AbortSignal): Promise<void> {
@@ -68,7 +67,7 @@ export class NodeLog implements GovernorLog {
 
     const { begunAt, failure } = this.#search;
     const subject = `The old events of ${this.#name}`;
-    const harm = "Without them, the node may miss a proposal, and signs no score for one.";
+    const harm = "Without them, the node may miss a proposal, and flags its scores of proposals as degraded.";
     const laterBlock = 'or a later "fromBlock"';
     const cause = failure === null ? "" : ` ${messageOf(failure.error)}`;
 
@@ -77,23 +76,6 @@ export class NodeLog implements GovernorLog {
     if (this.#deps.clock.now() - begunAt < patienceMs) return null;
 
     return `${subject} are still being searched: wait, or name an endpoint that gives more blocks of logs at a time, ${laterBlock}. ${harm}${cause}`;
-  }
-
-  async #read(
-    block: Block,
-    signal: AbortSignal,
-    waitsFor: (search: Search) => boolean,
-  ): Promise<GovernorHistory> {
-    const { clock, pollMs } = this.#deps;
-    const history = await this.#log.read(block, signal);
-    if (history.searchedFrom === undefined) return history;
-
-    this.#stop.throwIfAborted();
-    const search = this.#search ?? this.#beginSearch();
-    if (!waitsFor(search)) return history;
-
-    while (this.#search === search && waitsFor(search)) await clock.sleep(pollMs, signal);
-    return this.#log.read(block, signal);
   }
 
   #beginSearch(): Search {

@@ -16,23 +16,32 @@ import {
 import { takeProposalSnapshot } from "../../proposals/chain/snapshot.ts";
 import type { ProposalNote, ProposalTurn } from "./types.ts";
 
+const PARTIAL_PAST =
+  "This node has not read all of the governor's events yet, so it flags its score as degraded.";
+
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */
 export async function observeProposal(turn: ProposalTurn): Promise<SignedObservation | null> {
   const { note, live, header, roster, deps, signal } = turn;
   const { proposalSigner: signer, modelHash, config, log } = deps;
   const { marketId, round } = note;
-  const { snapshot, json, root, degraded } = await takeProposalSnapshot(
-    live.proposal,
-    live.dao,
-    deps.simulate,
-    { published: deps.published, decides: live.decides },
-  );
+  const taken = await takeProposalSnapshot(live.proposal, live.dao, deps.simulate, {
+    published: deps.published,
+    decides: live.decides,
+  });
+  const { snapshot, json, root } = taken;
+  // The DAO's past says which contracts are its own, so a score from a part of it must fix no class.
+  const isPartial = live.dao.history.searchedFrom !== undefined;
+  const degraded = taken.degraded || isPartial;
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();
   const score = scoreProposal(snapshot);
   const { scoreBps } = score;
   note.scoreBps = scoreBps;
-  note.sentences = [...speakingIn(score).map(describeContribution), ...describeSimulation(snapshot)];
+  note.sentences = [
+    ...speakingIn(score).map(describeContribution),
+    ...describeSimulation(snapshot),
+    ...(isPartial ? [PARTIAL_PAST] : []),
+  ];
   deps.metrics.set("breakwater_proposal_score_bps", scoreBps, { market: marketId });
   note.reason = membershipProblem(roster, config.member, signer.address, modelHash);
   if (note.reason !== null) return null;

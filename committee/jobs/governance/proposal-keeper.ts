@@ -132,8 +132,7 @@ export class ProposalKeeper {
     const { signal } = at;
     const isRegistered = registered.has(governor);
     const read = async () => {
-      // The DAO's past says which contracts are its own, so a score from a part of it could fix a wrong class for good.
-      const history = await (log.readWhole?.(block, signal) ?? log.read(block, signal));
+      const history = await log.read(block, signal);
       const dao = await readDao({ ...moment, chainId, config, history });
       this.#daos.set(governor, dao);
       return findLive(dao, proposals.oracle);

@@ -74,7 +74,6 @@ export interface GovernorLog {
   forget?(): void;
   /** Of a log that finishes its search by itself: why that search is stuck, or has lasted so long; null otherwise. */
   findDelay?(patienceMs: number): string | null;
-  readWhole?(block: Block, signal: AbortSignal): Promise<GovernorHistory>;
 }
 
 interface ResumableLog extends GovernorLog {

@@ -122,7 +122,7 @@ describe("A member whose committee scores only proposals", function () {
     await untilFailing();
   });
 
-  it("signs no score without the governor's old events, while the other members fix the class", async () => {
+  it("scores without the governor's old events, but lets no class be fixed until enough members have them", async () => {
     const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
     const oracle = await connection.ethers.getContractAt("ProposalOracle", gate.addressOf("ProposalOracle"));
     let oldestLogs = await connection.ethers.provider.getBlockNumber();
@@ -131,23 +131,34 @@ describe("A member whose committee scores only proposals", function () {
         throw new ChainError("RPC_REFUSED", "Pruned history unavailable.");
     };
 
-    await node.close();
+    await Promise.all(gate.nodes.map((one) => one.close()));
     await connection.networkHelpers.mine(600);
-    node = gate.nodes[0] = await gate.startMember(0, {}, { tamper });
+    for (const member of gate.nodes.keys())
+      gate.nodes[member] = await gate.startMember(member, {}, { tamper });
+    node = gate.nodes[0]!;
 
     const grant = await dao.propose(dao.pay(50), "# Another grant\nTransfer 50 VOTE to the grantee.");
+    const market = await canceller.proposalMarketId(grant.id);
     await dao.untilVote(grant);
+    const { round: before } = (await oracle.score(market))[0];
     await gate.beginRound();
-    await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
-    await eventually("the lack is told", () => listFailing(node).join() === "round,votes,watch");
+    await eventually("a score is accepted", async () => (await oracle.score(market))[0].round > before);
+    await eventually("the lack is told", () => listFailing(node).includes("votes"));
 
-    const [{ contributors }] = await oracle.score(await canceller.proposalMarketId(grant.id));
-    expect(contributors).to.equal(3n);
-    expect(node.status()).to.have.deep.property("proposals", []);
+    expect((await oracle.score(market))[0].degraded).to.equal(true);
+    await expect(canceller.fixRisk(grant.id)).to.be.revertedWithCustomError(canceller, "ScoreNotFresh");
+    expect(await (await fetch(`http://${node.httpAddress}/status`)).text()).to.contain(
+      "has not read all of the governor's events",
+    );
     expect(JSON.stringify(node.checks())).to.contain("name an endpoint that keeps old logs");
 
     oldestLogs = 0;
+    await eventually(
+      "the searches end",
+      () => !JSON.stringify(gate.nodes.map((one) => one.checks())).includes("old events"),
+    );
     await gate.beginRound();
+    await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
     await untilFailing();
   });
 

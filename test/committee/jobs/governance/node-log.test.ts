@@ -71,22 +71,6 @@ describe("A node's log of a governor", () => {
     expect(log.findDelay(600_000)).to.equal(null);
   });
 
-  it("gives a whole history or none to a reader that needs it, and searches on when that reader gives up", async () => {
-    const { chain, state, release, log, untilWhole } = aLog(10);
-    const head = chain.blockOf(BigInt(HEAD));
-    const round = new AbortController();
-    state.heldBefore = 15_000;
-
-    const reading = log.readWhole(head, round.signal).catch(() => "called off");
-    await eventually("the search is under way", () => chain.asked.length > 400);
-    round.abort();
-    expect(await reading).to.equal("called off");
-
-    release(null);
-    await untilWhole();
-    expect((await log.readWhole(head, NEVER)).proposals).to.have.length(3);
-  });
-
   it("takes a refusal for no end of the history, and goes on once the endpoint answers", async () => {
     const { state, log, read, listIds, untilWhole } = aLog(1_000);
     state.oldestLogs = 5_000;
