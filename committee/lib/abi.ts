@@ -187,9 +187,11 @@ export const stakingGateAbi = new Abi([
 ]);
 
 export const rebalancerAbi = new Abi([
+  "event EdgeCapLowered(bytes32 indexed edgeId, uint128 dailyCap)",
   "event EdgeHalted(bytes32 indexed edgeId, address indexed by)",
   "event EdgeSet(bytes32 indexed edgeId, (address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove) edge)",
   "event Rebalanced(bytes32 indexed edgeId, uint8 indexed direction, uint64 indexed round, uint256 sharesOut, uint256 assets, uint256 sharesIn)",
+  "event TotalCapSet(uint128 dailyCap)",
   "function approveVault(address vault)",
   "function asset() view returns (address)",
   "function edgeOf(bytes32 edgeId) view returns ((address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove))",
@@ -200,6 +202,7 @@ export const rebalancerAbi = new Abi([
   "function rebalance(bytes32[] edgeIds)",
   "function rebalanceUpTo(bytes32 edgeId, uint256 maxShares)",
   "function setEdge((address from, address refuge, bytes32 marketId, uint16 enter, uint16 exit, uint8 dwell, uint8 calmDwell, uint8 minContributors, uint16 maxLoss, uint32 maxScoreAge, uint32 referenceAge, uint128 dailyCap, uint128 minMove) edge) returns (bytes32 edgeId)",
+  "function setTotalCap(uint128 newDailyCap)",
   "function stateOf(bytes32 edgeId) view returns ((bool enabled, uint64 lastRound, uint8 highRow, uint8 calmRow, uint256 outstanding, uint256 leftToday))",
   "function totalCap() view returns (uint128 dailyCap, uint256 leftToday)",
   "function treasury() view returns (address)",

@@ -182,6 +182,13 @@ export class TimelineTables<Entry extends Indexed> {
     return this.#query(sql, setting)[0]?.["positive"] as number | undefined;
   }
 
+  /** The newest value of a setting that was at or above a level. */
+  findLastAtLeast(setting: string, level: number): number | undefined {
+    const sql = "SELECT value FROM timeline_values WHERE setting = ? AND value >= ? ORDER BY id DESC LIMIT 1";
+
+    return this.#query(sql, setting, level)[0]?.["value"] as number | undefined;
+  }
+
   listSettings(prefix: string): string[] {
     const sql = "SELECT DISTINCT setting FROM timeline_values WHERE setting BETWEEN ? AND ?";
 

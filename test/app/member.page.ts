@@ -1,6 +1,6 @@
 // A DAO member's whole job on the real `breakwater dev`, in a browser of a phone's width and without a terminal.
 import { expect } from "chai";
-import { Contract, JsonRpcProvider, parseEther } from "ethers";
+import { Contract, Interface, JsonRpcProvider, parseEther } from "ethers";
 import { chromium } from "playwright-core";
 import type { Browser, Page } from "playwright-core";
 import { readFileSync } from "node:fs";
@@ -21,10 +21,16 @@ interface Parameters {
   };
 }
 
+interface DeploymentRecord {
+  readonly contracts: Readonly<Record<string, { readonly address: string }>>;
+}
+
 const ABI = [
   "function getRewardsController() view returns (address)",
   "function getRewardsData(address, address) view returns (uint256, uint256 rate, uint256, uint256)",
   "function totalAssets() view returns (uint256)",
+  "function totalCap() view returns (uint128 cap, uint256)",
+  "function setTotalCap(uint128)",
 ];
 
 describe("A member of the DAO in breakwater dev", function () {
@@ -269,6 +275,31 @@ describe("A member of the DAO in breakwater dev", function () {
     await pass("Move treasury funds");
 
     expect(await readFunds()).to.include({ normal: TREASURY_USDC - 20_000, refuge: 15_000 });
+  });
+
+  it("caps the treasury's moves at 0 with a pasted file, and restores the cap with the button on Markets", async () => {
+    const record = JSON.parse(readFileSync(dev.recordFile, "utf8")) as DeploymentRecord;
+    const to = record.contracts["USDCTreasuryRebalancer"]!.address;
+    const data = new Interface(ABI).encodeFunctionData("setTotalCap", [0]);
+    const readCap = async (): Promise<bigint> => (await call<{ cap: bigint }>(to, "totalCap")).cap;
+    const former = await readCap();
+
+    await openForm();
+    await page.getByText("Calls from a file").click();
+    await find("Paste a file").fill(JSON.stringify([{ to, data }]));
+    await find("Title").fill("Stop the moves");
+    await propose();
+    await pass("Stop the moves");
+    expect(await readCap()).to.equal(0n);
+
+    await open("Markets");
+    await see("Limited all moves of the treasury to 0 USDC a day.");
+    await open("Propose to let the score decide");
+    await see("It will be 1,000,000 USDC");
+    await expectUsable(page);
+    await propose();
+    await pass("Let the score move the treasury");
+    expect(await readCap()).to.equal(former);
   });
 
   it("is warned while the price is still wrong, and reopens a frozen market", async () => {

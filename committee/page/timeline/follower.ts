@@ -192,7 +192,8 @@ export class TimelineFollower {
         block: head,
         all: await readLimits(config, sources, this.#tables, this.#pin(rpc, head)),
       })),
-      this.#funds.update(news, async () => ({
+      // A button may need a value from the past.
+      this.#funds.update(`${news} ${this.#history.reaches(this.#oldestBlock)}`, async () => ({
         block: head,
         all: await readFunds(config, this.#tables, this.#pin(rpc, head)),
       })),

@@ -98,12 +98,40 @@ export async function draftRewardsEntry(
 const capitalize = (text: string): string =>
   text.replace(/^(?:the|its) /, (word) => sentence(word).slice(0, -1));
 
+/** The setting of an edge's daily cap, or of the cap that all edges of a rebalancer share. */
+export const nameCap = (rebalancer: Hex, edgeId = rebalancer): string =>
+  nameSetting(rebalancer, edgeId, "cap");
+
+async function draftTotalCapEntry(
+  { address, args, log }: DecodedEvent,
+  author: Author,
+  deps: DraftDeps,
+): Promise<Draft | null> {
+  const asset = await readOptionalView(rebalancerAbi.at(address).asset(), deps.at);
+  if (asset === null) return null;
+
+  const cap = args["dailyCap"] as bigint;
+  const amount = formatTokens(cap, await findToken(asset, deps));
+
+  return {
+    logIndex: Number(log.logIndex),
+    kind: "treasury",
+    pool: null,
+    assets: [],
+    ...author,
+    action: `Limited all moves of the treasury to ${amount} a day.`,
+    values: [{ setting: nameCap(address), to: Number(cap) }],
+  };
+}
+
 export async function draftTreasuryEntry(
   event: DecodedEvent,
   author: Author,
   deps: DraftDeps,
 ): Promise<Draft | null> {
   const { address, name, args, log } = event;
+  if (name === "TotalCapSet") return draftTotalCapEntry(event, author, deps);
+
   const { lookups, at } = deps;
   const edgeId = args["edgeId"] as Hex;
   const rebalancer = rebalancerAbi.at(address);
@@ -125,8 +153,20 @@ export async function draftTreasuryEntry(
 
   if (name !== "Rebalanced") {
     const way = `the treasury's ${token.symbol} between ${from.symbol} and ${refuge.symbol}`;
-    const action = name === "EdgeSet" ? `Let ${score} move ${way}.` : `Stopped moving ${way}.`;
-    return { ...base, ...author, action };
+    if (name === "EdgeHalted") return { ...base, ...author, action: `Stopped moving ${way}.` };
+
+    const isSet = name === "EdgeSet";
+    const { dailyCap } = (isSet ? args["edge"] : args) as { readonly dailyCap: bigint };
+    const action = isSet
+      ? `Let ${score} move ${way}.`
+      : `Limited the moves of ${way} to ${formatTokens(dailyCap, token)} a day.`;
+
+    return {
+      ...base,
+      ...author,
+      action,
+      values: [{ setting: nameCap(address, edgeId), to: Number(dailyCap) }],
+    };
   }
 
   const isOut = args["direction"] === OUT;

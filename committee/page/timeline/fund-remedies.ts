@@ -1,19 +1,21 @@
 // The proposals with which the DAO lets an incentive gate or an edge of the treasury act again. One is offered only if the
-// DAO's vote alone can execute it, and if it needs no value that the chain does not have.
+// DAO's vote alone can execute it, and if it needs no value that neither the chain nor the timeline has.
 import { MaxUint256, id, keccak256 } from "ethers";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readMany, readOptionalView, readOptionalViews, readViews } from "../../chain/views.ts";
-import { distributorAbi } from "../../drafts/funds.ts";
+import { distributorAbi, formatTokens } from "../../drafts/funds.ts";
 import type { Rewards, Token } from "../../drafts/funds.ts";
 import { findUnapproved, findVaultLimit } from "../../jobs/hooks/funds/obstacles.ts";
 import type { Read } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
-import type { Call } from "../../lib/calls.ts";
+import type { AnswerOf, Call } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import { trueOf } from "../../lib/words.ts";
 import { askAt, readKind } from "../../proposals/chain/governors/table.ts";
+import { nameCap } from "./fund-entries.ts";
+import type { Tables } from "./rows.ts";
 import type { SuggestedProposal } from "./types.ts";
 
 export interface Proposing {
@@ -21,6 +23,8 @@ export interface Proposing {
   readonly governor: Hex | undefined;
   readonly at: PinnedReader;
 }
+
+type Edge = AnswerOf<ReturnType<ReturnType<typeof rebalancerAbi.at>["edgeOf"]>>;
 
 const CONFIGURATOR_ROLE = id("CONFIGURATOR_ROLE");
 
@@ -111,11 +115,33 @@ async function listUnapproved(
   return { dropped, withheld };
 }
 
-/** The contract does not keep the earlier value of a lowered cap, so only `deploy` can restore one. */
+/** The present cap if it allows a move, or else the last one that did. Undefined if the timeline does not have that one. */
+function findUsableCap(
+  present: bigint,
+  minMove: bigint,
+  setting: string,
+  tables: Tables,
+): bigint | undefined {
+  if (present >= minMove) return present;
+
+  // The timeline keeps floating-point numbers. Their shortest decimal form gives a round amount back exactly.
+  const former = tables.findLastAtLeast(setting, Number(minMove));
+  return former === undefined ? undefined : BigInt(former.toLocaleString("en-US", { useGrouping: false }));
+}
+
+/** A decoded struct is a list, whose names a spread would lose. */
+function replaceCap(edge: Edge, dailyCap: bigint): Edge {
+  const fields = rebalancerAbi.getFunction("setEdge")?.inputs[0]?.components ?? [];
+  const values = edge.map((value, place) => (fields[place]?.name === "dailyCap" ? dailyCap : value));
+
+  return values as unknown as Edge;
+}
+
 export async function suggestRestart(
   address: Hex,
   edgeId: Hex,
-  { symbol }: Token,
+  token: Token,
+  tables: Tables,
   proposing: Proposing,
 ): Promise<SuggestedProposal | undefined> {
   const { at } = proposing;
@@ -131,9 +157,16 @@ export async function suggestRestart(
     at,
   );
   const executor = await findExecutor(proposing);
-  const isCapped = edge.dailyCap < edge.minMove || total.dailyCap < edge.minMove;
-  if (executor === undefined || isCapped || (await readEvent(oracle, edge.marketId, at)) === null)
-    return undefined;
+  if (executor === undefined || (await readEvent(oracle, edge.marketId, at)) === null) return undefined;
+
+  const dailyCap = findUsableCap(edge.dailyCap, edge.minMove, nameCap(address, edgeId), tables);
+  const totalCap = findUsableCap(total.dailyCap, edge.minMove, nameCap(address), tables);
+  if (dailyCap === undefined || totalCap === undefined) return undefined;
+
+  const raisesEdgeCap = dailyCap !== edge.dailyCap;
+  const raisesTotalCap = totalCap !== total.dailyCap;
+  const describeCap = (whose: string, cap: bigint): string =>
+    `The daily cap of ${whose} was lowered: find out why. It will be ${formatTokens(cap, token)}, its last usable value in this node's timeline.`;
 
   const [hasEvent, mayConfigure] = await readOptionalViews(
     [rebalancer.hasEvent(edgeId), accessAbi.at(address).hasRole(CONFIGURATOR_ROLE, executor)],
@@ -142,7 +175,10 @@ export async function suggestRestart(
   const { dropped, withheld } = await listUnapproved(address, holder, [edge.from, edge.refuge], at);
   const settings = [
     ...dropped.map((vault) => rebalancer.approveVault(vault)),
-    ...(!enabled || hasEvent === false ? [rebalancer.setEdge(edge)] : []),
+    ...(!enabled || hasEvent === false || raisesEdgeCap
+      ? [rebalancer.setEdge(replaceCap(edge, dailyCap))]
+      : []),
+    ...(raisesTotalCap ? [rebalancer.setTotalCap(totalCap)] : []),
   ];
   const approvals = withheld.map((vault) => tokenAbi.at(vault).approve(address, MaxUint256));
 
@@ -154,7 +190,7 @@ export async function suggestRestart(
   const limit = await findVaultLimit(out, (views) => readOptionalViews(views, at));
 
   return {
-    title: `Let the score move the treasury's ${symbol} again`,
+    title: `Let the score move the treasury's ${token.symbol} again`,
     lines: [],
     calls: toFile([...settings, ...approvals]),
     notes: trueOf([
@@ -164,6 +200,8 @@ export async function suggestRestart(
           `The vault ${vault} was dropped: find out why. Once it is approved, every edge may move funds into it again.`,
       ),
       !enabled && "The edge was halted: find out why. In calm, it will bring the funds back from the refuge.",
+      raisesEdgeCap && describeCap("this edge", dailyCap),
+      raisesTotalCap && describeCap("all edges together", totalCap),
       hasEvent === false &&
         "The edge will follow its market's present event: check that its levels still fit.",
       ...withheld.map(

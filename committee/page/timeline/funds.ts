@@ -131,7 +131,7 @@ const WAITS = new Map<bigint, string>([
   [REASON.noReference, "a move is due, but a vault has not told what its shares are worth"],
 ]);
 
-async function readEdge(address: Hex, edgeId: Hex, deps: FundDeps): Promise<FundReading> {
+async function readEdge(address: Hex, edgeId: Hex, tables: Tables, deps: FundDeps): Promise<FundReading> {
   const { at } = deps;
   const rebalancer = rebalancerAbi.at(address);
   const [edge, state, { direction, reason }, holder, asset] = await readViews(
@@ -180,7 +180,8 @@ async function readEdge(address: Hex, edgeId: Hex, deps: FundDeps): Promise<Fund
 
   const obstacles = await listObstacles(address, edgeId, (views) => readOptionalViews(views, at));
   const troubles = [WAITS.get(reason) ?? overdue ?? [], obstacles].flat();
-  const proposal = obstacles.length === 0 ? undefined : await suggestRestart(address, edgeId, token, deps);
+  const proposal =
+    obstacles.length === 0 ? undefined : await suggestRestart(address, edgeId, token, tables, deps);
   const advice = obstacles.length > 0 && proposal === undefined ? [SEE_CHECK] : [];
 
   return {
@@ -220,7 +221,7 @@ export async function readFunds(
     ...(hooks?.treasury ?? []).flatMap(({ rebalancer, edges }) =>
       edges.map((edgeId) =>
         orUnread(
-          readEdge(rebalancer, edgeId, deps),
+          readEdge(rebalancer, edgeId, tables, deps),
           "treasury",
           `an edge of the treasury's rebalancer ${rebalancer}`,
         ),

@@ -55,7 +55,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "rebalancerAbi",
     "TreasuryRebalancer",
-    "EdgeHalted EdgeSet Rebalanced approveVault asset edgeOf hasEvent isApproved oracle preview rebalance rebalanceUpTo setEdge stateOf totalCap treasury",
+    "EdgeCapLowered EdgeHalted EdgeSet Rebalanced TotalCapSet approveVault asset edgeOf hasEvent isApproved oracle preview rebalance rebalanceUpTo setEdge setTotalCap stateOf totalCap treasury",
   ],
   [
     "deleveragerAbi",

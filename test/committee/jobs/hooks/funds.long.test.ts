@@ -63,12 +63,15 @@ async function aRoundOf(contracts: FundContracts, ...scores: readonly Score[]) {
   };
 }
 
-/** @param dao stands in for a governor without a timelock, which makes its proposals' calls itself */
-async function readMarkets(hooks: FundContracts, dao?: Account) {
+/**
+ * @param dao stands in for a governor without a timelock, which makes its proposals' calls itself
+ * @param fromBlock where the timeline begins
+ */
+async function readMarkets(hooks: FundContracts, dao?: Account, fromBlock = 0) {
   const governors =
-    dao === undefined ? [] : [{ governor: lowerHex(dao.address), name: "Harbour", fromBlock: 0 }];
+    dao === undefined ? [] : [{ governor: lowerHex(dao.address), name: "Harbour", fromBlock }];
   const timeline = await aTimelineReader(connection, { hooks, proposals: { governors } });
-  await timeline.read();
+  await timeline.read("", (await ethers.provider.getBlock(fromBlock))!.timestamp);
   await eventually("the funds", async () => (await timeline.ask()).funds != null);
 
   const { funds } = await timeline.ask();
@@ -85,8 +88,8 @@ async function pressButton(hooks: FundContracts, dao: Account): Promise<string> 
   return proposal!.notes!.join(" ");
 }
 
-async function expectNoButton(hooks: FundContracts, dao: Account): Promise<void> {
-  const { isUnusual, ending, proposal } = (await readMarkets(hooks, dao))[0]!;
+async function expectNoButton(hooks: FundContracts, dao: Account, fromBlock = 0): Promise<void> {
+  const { isUnusual, ending, proposal } = (await readMarkets(hooks, dao, fromBlock))[0]!;
 
   expect([isUnusual, ending.includes("The command check"), proposal]).to.deep.equal([true, true, undefined]);
 }
@@ -318,6 +321,8 @@ describe("The nodes' calls of the treasury", () => {
     "no longer approved": "was dropped",
     "its shares of the normal vault": "all of the treasury's shares",
     "shares of the refuge": "all of the treasury's shares",
+    "a daily cap is below": "cap of this edge was lowered",
+    "below the least move": "cap of all edges together was lowered",
     "has another event": "present event",
   };
 
@@ -341,6 +346,7 @@ describe("The nodes' calls of the treasury", () => {
 
       const notes = await pressButton(hooks, dao);
       for (const [, note] of cases) expect(notes).to.contain(note);
+      expect((await treasury.rebalancer.edgeOf(treasury.edgeId)).dailyCap).to.equal(POLICY.dailyCap);
 
       for (const bps of [HIGH, HIGH]) expect((await play(bps)).problems).to.deep.equal([]);
       expect(await treasury.refuge.totalAssets()).to.be.within(POLICY.dailyCap - UNIT, POLICY.dailyCap);
@@ -350,9 +356,25 @@ describe("The nodes' calls of the treasury", () => {
   for (const obstacle of ["a daily cap is below", "below the least move"])
     it(`get no button that would have to invent a cap, also when they are halted: ${obstacle}`, async () => {
       const { dao, hooks } = await hinderOwnTreasury(["moves are halted", obstacle]);
+      await networkHelpers.mine(2_000);
 
-      await expectNoButton(hooks, dao);
+      await expectNoButton(hooks, dao, await ethers.provider.getBlockNumber());
     });
+
+  it("get back the newest usable caps to the last digit, not an older and higher one", async () => {
+    const { treasury, dao, hooks } = await hinderOwnTreasury([]);
+    const { asDao, rebalancer, edgeId } = treasury;
+    const [edgeCap, totalCap] = [POLICY.dailyCap / 2n, 123_456_789n * 10n ** 21n];
+
+    await asDao.lowerEdgeCap(edgeId, edgeCap);
+    await asDao.lowerEdgeCap(edgeId, 1);
+    await asDao.setTotalCap(totalCap);
+    await asDao.lowerTotalCap(0);
+    await pressButton(hooks, dao);
+
+    expect((await rebalancer.edgeOf(edgeId)).dailyCap).to.equal(edgeCap);
+    expect((await rebalancer.totalCap()).dailyCap).to.equal(totalCap);
+  });
 
   it("get no button against a vault's own limit, and a warning of it on the button that ends a halt", async () => {
     const { treasury, dao, hooks } = await hinderOwnTreasury(["maxDeposit leaves no room"]);
