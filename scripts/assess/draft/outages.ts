@@ -1,6 +1,7 @@
 // A draft is reviewed and kept, so an outage must not look like a missing DEX pool.
 import { ChainError, isOutage } from "../../../committee/chain/errors.ts";
 import { isPause } from "../../../committee/chain/rpc.ts";
+import { blocksOf } from "../../../committee/chain/slot.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Chain } from "../../command-line/chain.ts";
 
@@ -9,11 +10,11 @@ export interface WatchedChain extends Chain {
   throwOutage(errors: readonly unknown[]): void;
 }
 
-/** A range that is too wide is asked again in parts. */
-const mayBeRefusal = (error: unknown): error is ChainError =>
+/** A range that is too wide is asked again in parts. A single block has none. */
+const mayBeRefusal = (error: unknown, blocks: number | null): error is ChainError =>
   error instanceof ChainError &&
   (error.code === "NO_ENDPOINT" || error.code === "RPC_REFUSED") &&
-  error.data["tooMuch"] !== true &&
+  (error.data["tooMuch"] !== true || blocks === 1) &&
   !isPause(error);
 
 /**
@@ -30,28 +31,37 @@ export function watchForOutages(chain: Chain): WatchedChain {
     });
   }
 
-  async function askTwice<Answer>(request: () => Promise<Answer>, isRepeated = false): Promise<Answer> {
+  async function askTwice<Answer>(
+    request: () => Promise<Answer>,
+    blocks: number | null,
+    isRepeated = false,
+  ): Promise<Answer> {
     try {
       return await request();
     } catch (error) {
-      if (!mayBeRefusal(error)) throw error;
+      if (!mayBeRefusal(error, blocks)) throw error;
 
       await requireAnswers();
       if (isRepeated) throw new ChainError("RPC_REFUSED", error.message, error.data);
 
-      return askTwice(request, true);
+      return askTwice(request, blocks, true);
     }
   }
 
   /** A search of logs goes on after a timeout with a smaller range, and fails by itself if that does not help. */
-  const ask = <Answer>(request: () => Promise<Answer>, isSearch = false): Promise<Answer> =>
-    askTwice(request).catch((error: unknown) => {
+  const ask = <Answer>(
+    request: () => Promise<Answer>,
+    isSearch = false,
+    blocks: number | null = null,
+  ): Promise<Answer> =>
+    askTwice(request, blocks).catch((error: unknown) => {
       if (!isSearch) seen.push(error);
       throw error;
     });
 
   const rpc: Chain["rpc"] = {
-    send: (...request) => ask(() => plain.send(...request), request[0] === "eth_getLogs"),
+    send: (method, params, ...rest) =>
+      ask(() => plain.send(method, params, ...rest), method === "eth_getLogs", blocksOf(method, params)),
     call: (...request) => ask(() => plain.call(...request)),
     block: (...request) => ask(() => plain.block(...request)),
     head: (until) => ask(() => plain.head(until)),

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { readResult } from "../../../committee/chain/answers.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
+import { blocksOf } from "../../../committee/chain/slot.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import {
   CURVE_ADDRESSES,
@@ -104,6 +105,16 @@ describe("A draft's DEX pools", function () {
     const breakDown: Failing = (method) =>
       ++answered > 3 && reply(method, 503, -32_011, "no backend is healthy");
     expect(await draft(breakDown)).to.equal("NO_ENDPOINT");
+  });
+
+  it("survive one timeout about a single block, which cannot be asked again in parts", async () => {
+    let left = 1;
+    const failOnce: Failing = (method, params) =>
+      method === "eth_getLogs" &&
+      (blocksOf(method, params) !== 1 || left-- > 0) &&
+      reply(method, 200, -32_000, "query timeout exceeded");
+
+    expect(await draft(failOnce)).to.equal(4);
   });
 
   it("are not drafted while the endpoint is down, or times out", async () => {
