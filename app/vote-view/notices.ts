@@ -1,5 +1,5 @@
 import { OUTDATED_GATE } from "../../committee/lib/gate-words.ts";
-import { sentence, trueOf } from "../../committee/lib/words.ts";
+import { describeKnownShare, sentence, trueOf } from "../../committee/lib/words.ts";
 import type { LoansState, VoteState } from "../../committee/page/types.ts";
 import { countOf, hasPassed, isFailing } from "../count.ts";
 import { count, usd, votes } from "../format.ts";
@@ -78,12 +78,12 @@ export function describeLoans({ loans }: VoteState): readonly Notice[] {
 /** Less is what a price moves within a minute. */
 const LEAST_USD = 1;
 
-function describePool({ loans, dueLoans, dueUsd, borrowableUsd }: LoansState): string {
+function describePool({ loans, dueLoans, dueUsd, borrowableUsd, knownBps }: LoansState): string {
   const room = ` Borrowers could take ${usd(Math.abs(borrowableUsd))} ${borrowableUsd > 0 ? "more" : "less"}.`;
   const liquidated =
     dueLoans > 0
       ? `${count(dueLoans, "loan")} (${usd(dueUsd)}) could be liquidated at once.`
       : `None of ${loans} loans could be liquidated by it at once.`;
 
-  return `${liquidated}${Math.abs(borrowableUsd) > LEAST_USD ? room : ""}`;
+  return `${liquidated}${Math.abs(borrowableUsd) > LEAST_USD ? room : ""}${describeKnownShare(knownBps)}`;
 }

@@ -339,6 +339,8 @@ export interface LoansState {
   readonly dueUsd: number;
   /** By how much more borrowers could take against the same collateral; less than 0 if they could take less. */
   readonly borrowableUsd: number;
+  /** Where only some loans are known: their share of the pool's debt. */
+  readonly knownBps?: number | undefined;
 }
 
 export interface TallyState {

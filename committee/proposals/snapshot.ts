@@ -105,6 +105,8 @@ const loans = z.strictObject({
   dueLoans: count,
   dueUsd: usd,
   borrowableUsd: usd,
+  /** Where only some loans are known: their share of the pool's debt. */
+  knownBps: count.optional(),
 });
 
 const rebuilt = z.strictObject({

@@ -2,6 +2,7 @@ import { OUTDATED_GATE } from "../../committee/lib/gate-words.ts";
 import {
   UNKNOWN_GATE,
   conditionInWords,
+  describeKnownShare,
   sentence,
   usd,
   verdictOf,
@@ -57,12 +58,12 @@ const MOST_CALLS = 40;
 
 function sectionsOf(vote: Review): readonly (readonly [string, readonly string[]])[] {
   const { does, why, unchecked = [], conditions = [], warnings = [], notKnownYet = [], loans, calls } = vote;
-  const room = (loans ?? []).map(({ pool, loans: count, dueLoans, borrowableUsd }) => {
+  const room = (loans ?? []).map(({ pool, loans: count, dueLoans, borrowableUsd, knownBps }) => {
     const change =
       borrowableUsd === 0
         ? "as much as now"
         : `${usd(Math.abs(borrowableUsd))} ${borrowableUsd < 0 ? "less" : "more"}`;
-    return `Loans of ${pool} that could be liquidated at once: ${dueLoans} of ${count}. Borrowers could take ${change}.`;
+    return `Loans of ${pool} that could be liquidated at once: ${dueLoans} of ${count}. Borrowers could take ${change}.${describeKnownShare(knownBps)}`;
   });
   const listed = calls
     .slice(0, MOST_CALLS)

@@ -3,7 +3,7 @@ import { ZeroHash } from "ethers";
 import type { Draft } from "../../drafts/draft.ts";
 import { foreseeVote } from "../../drafts/foresee.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { percent, usd } from "../../lib/words.ts";
+import { describeKnownShare, percent, usd } from "../../lib/words.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
 import { foreseeExecution } from "../../proposals/chain/execution.ts";
 import { askAt } from "../../proposals/chain/governors/table.ts";
@@ -49,8 +49,8 @@ function warnOfLiquidations(snapshot: ProposalSnapshot): string[] {
   const counted = loans
     .filter(({ dueLoans }) => dueLoans > 0)
     .map(
-      ({ dueLoans, dueUsd }) =>
-        `It would make ${dueLoans === 1 ? "a loan" : `${dueLoans} loans`} with ${usd(dueUsd)} of debt liquidatable at once.`,
+      ({ dueLoans, dueUsd, knownBps }) =>
+        `It would make ${dueLoans === 1 ? "a loan" : `${dueLoans} loans`} with ${usd(dueUsd)} of debt liquidatable at once.${describeKnownShare(knownBps)}`,
     );
   if (loans.length > 0 && unreadLoans.length === 0) return counted;
 

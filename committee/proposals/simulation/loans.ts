@@ -96,10 +96,13 @@ export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise
   if (isPartial(book) && due.length === 0) return null;
 
   const foundUsd = dollars(loans.map(({ debt }) => debt));
+  const debtUsd = isPartial(book) ? Math.max(foundUsd, Math.round(totalDebtUsd(book.pool))) : foundUsd;
+
   return {
     pool,
     loans: loans.length,
-    debtUsd: isPartial(book) ? Math.max(foundUsd, Math.round(totalDebtUsd(book.pool))) : foundUsd,
+    debtUsd,
+    ...(isPartial(book) && { knownBps: Math.floor((10_000 * foundUsd) / Math.max(1, debtUsd)) }),
     dueLoans: due.length,
     dueUsd: dollars(due),
     borrowableUsd: dollars(loans.map(({ borrowable }) => borrowable)),

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { describeKnownShare } from "../../../committee/lib/words.ts";
 import { effectOnLoans } from "../../../committee/page/loans.ts";
 import type { LoansState } from "../../../committee/page/types.ts";
 import { toPoolBook } from "../../../committee/pool/aave/loans.ts";
@@ -37,11 +38,14 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
     const pool = lowerHex(await aave.pool.getAddress());
     const reader = {
       config: { pool, protocol: "aave" as const, fromBlock: 0, assets: {}, gasUsd: 10 },
-      read: async () => ({
-        config: reader.config,
-        book: { ...toPoolBook(pool, await read()), disagreeing: isWhole ? [] : [pool] },
-        depthsUsd: [],
-      }),
+      read: async () => {
+        const found = await read();
+        const accounts = new Map(found.accounts);
+        if (!isWhole) accounts.delete(lowerHex(world.borrowers[0]!.address));
+
+        const book = { ...toPoolBook(pool, { ...found, accounts }), disagreeing: isWhole ? [] : [pool] };
+        return { config: reader.config, book, depthsUsd: [] };
+      },
     };
     const payload = { actions: [action], timelock: lowerHex(admin!.address), governor: pool };
     return effectOnLoans(payload, reader, block, {
@@ -58,7 +62,22 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
 
   it("tells a harm, but no all-clear, from loans that do not add up to the pool's debt", async () => {
     expect(await effectOf(80_00, 83_00, false)).to.equal(null);
-    expect((await effectOf(70_00, 75_00, false))?.dueLoans).to.equal(2);
+    expect((await effectOf(70_00, 75_00, false))?.dueLoans).to.equal(1);
+  });
+
+  it("says which share of the debt its figures cover, where a borrower was not found", async () => {
+    const { aave, borrowers } = world;
+    const accounts = await Promise.all(borrowers.slice(0, 7).map((who) => aave.pool.getUserAccountData(who)));
+    const debts = accounts.map(({ totalDebtBase }) => Number(totalDebtBase));
+    const share = 1 - debts[0]! / debts.reduce((sum, debt) => sum + debt);
+
+    const { knownBps } = (await effectOf(70_00, 75_00, false))!;
+
+    expect(knownBps).to.be.closeTo(Math.round(10_000 * share), 2);
+    expect(describeKnownShare(knownBps)).to.contain(
+      `with ${(Math.floor(1_000 * share) / 10).toFixed(1)} % of`,
+    );
+    expect(await effectOf(70_00, 75_00)).not.to.have.property("knownBps");
   });
 
   it("finds who could be liquidated at once, and how much less can be borrowed, as the market itself has it afterwards", async () => {
