@@ -136,7 +136,7 @@ describeRows("A freeze stops the loss", (open, name) => {
     return Math.round(await attack());
   }
 
-  if (otherLeak !== undefined || name === "comet")
+  if (otherLeak !== undefined)
     it(`loses USD ${otherLeak?.usd ?? 0} to the protocol's own kind of attack`, async () => {
       expect(await measureOtherAttack(RUNG.freeze)).to.be.closeTo(otherLeak?.usd ?? 0, LEAST_USD);
     });

@@ -87,7 +87,13 @@ export const openComet =
           else await wbtc.liquidate(account);
 
           const creditUsd = Math.floor(Number(await comet.baseOf(account)) / 1e6);
-          return creditUsd > 0 && (await succeeds(wbtc.borrow(account, creditUsd))) ? creditUsd : 0;
+          if (creditUsd <= 0) return 0;
+
+          // The credit outlasts a freeze that stops all withdrawals.
+          if (await comet.isWithdrawPaused())
+            await comet.connect(dao).pause(false, false, false, false, false);
+          await wbtc.borrow(account, creditUsd);
+          return creditUsd;
         };
       },
       governed: [comet],
