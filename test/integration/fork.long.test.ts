@@ -1,9 +1,9 @@
 import { execFile, execFileSync, spawn } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { JsonRpcProvider, ZeroAddress, computeAddress } from "ethers";
+import { Interface, JsonRpcProvider, ZeroAddress, computeAddress } from "ethers";
 import { readArtifact } from "../../scripts/deploy/engine/artifacts.ts";
 import { freePorts } from "../../scripts/local-chain/members.ts";
 import { ROOT, read } from "../../scripts/tools/pack/sources.ts";
@@ -14,6 +14,13 @@ const SEPOLIA = 11_155_111;
 const OWNER = computeAddress(KEYS.deployer);
 const RECORD = "deployments/sepolia/deployment.json";
 const NO_WITHDRAWAL = { index: "0x0", validatorIndex: "0x0", address: ZeroAddress, amount: "0x0" };
+
+const IGNITION_MODULE = `import { buildModule } from "@nomicfoundation/hardhat-ignition/modules";
+
+export default buildModule("Registry", (m) => ({
+  registry: m.contract("ModelRegistry", [m.getAccount(0), m.getAccount(0)]),
+}));
+`;
 
 interface DeploymentRecord {
   readonly contracts: Record<string, { readonly address: string; readonly constructorArguments: string }>;
@@ -136,6 +143,31 @@ describe("docs/fork.md, on a geth with Sepolia's id", function () {
     expect(await run(testCommands)).to.match(/\d+ passing[^]*exit 0\n$/);
     expect(readFile("committee/lib/abi.ts")).to.contain("uint16 maxSpreadToTighten");
     expect(readFile("docs/reference/parameters.md")).to.contain("maxSpreadToTightenBps");
+  });
+
+  it("reads the changed setPolicy in a review", async () => {
+    const steward = new Interface(
+      (
+        JSON.parse(readFile("artifacts/contracts/CollateralSteward.sol/CollateralSteward.json")) as {
+          abi: [];
+        }
+      ).abi,
+    );
+    const { inputs } = steward.getFunction("setPolicy")!;
+    const data = steward.encodeFunctionData("setPolicy", steward.getAbiCoder().getDefaultValue(inputs));
+    writeFileSync(join(clone, "calls.json"), JSON.stringify([{ to: OWNER, data }]));
+
+    expect(await run("npx breakwater review calls.json")).to.match(/sets how the steward changes/i);
+  });
+
+  it("deploys a contract from an Ignition module in its usual folder", async () => {
+    mkdirSync(join(clone, "ignition/modules"), { recursive: true });
+    writeFileSync(join(clone, "ignition/modules/Registry.ts"), IGNITION_MODULE);
+
+    const said = await run(
+      "HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=no npx hardhat ignition deploy ignition/modules/Registry.ts --network sepolia",
+    );
+    expect(said, said).to.match(/Registry#ModelRegistry - 0x[^]*exit 0\n$/);
   });
 
   it("deploys the changed contracts, and check sees the new key", async () => {

@@ -1,4 +1,14 @@
+import type { Interface } from "ethers";
+import { guardianPolicyAbi, stewardPolicyAbi } from "../../lib/abi.ts";
 import { LAYER_ZERO } from "./layer-zero.ts";
+
+/** A fork may add a field to a policy, so its signature comes from the contract's event. Only the adapter is read. */
+function deriveSetPolicy(abi: Interface): string {
+  const fields = abi.getEvent("PolicySet")?.inputs[1]?.components ?? [];
+  const types = fields.map((field) => (field.name === "adapter" ? "address adapter" : field.format()));
+
+  return `setPolicy(bytes32 market, (${types.join()}))`;
+}
 
 /**
  * The functions that proposals call, by what they can do to a DAO. A row is a signature, and behind `|` its sentence where
@@ -172,8 +182,8 @@ export const INTERFACES = {
     scopeFunction(bytes32, address who, bytes4 call, (uint8,uint8,uint8,bytes)[], uint8) | lets a manager of {target} call {call} on {who}, under conditions
     scopeFunction(uint16, address who, bytes4 call, bool[], uint8[], uint8[], bytes[], uint8) | lets a manager of {target} call {call} on {who}, under conditions
     scopeParameterAsOneOf(uint16, address who, bytes4 call, uint256, uint8, bytes[]) | sets the arguments with which a manager of {target} may call {call} on {who}
-    setPolicy(bytes32 market, (address adapter,address,address,uint8,uint32,uint32,(uint8,uint8,uint8,uint8,uint32),(uint16,uint16,uint8,uint8)[4])) | sets when the guardian stops {market}, through {adapter}
-    setPolicy(bytes32 market, (address adapter,address,address,uint16,uint16,uint8,uint8,uint32,(uint32,uint32,uint32),(uint8,uint256,uint256),(uint128,uint16,uint16,uint16,uint16,uint32,uint32,uint32)[4],(uint16,uint16,uint128[4])[])) | sets how the steward changes the terms of {market}, through {adapter}
+    ${deriveSetPolicy(guardianPolicyAbi)} | sets when the guardian stops {market}, through {adapter}
+    ${deriveSetPolicy(stewardPolicyAbi)} | sets how the steward changes the terms of {market}, through {adapter}
     configureMarkets((uint8,address,bytes32,uint16,uint32,address)[]) | replaces the markets that {target} keeps scores of
     activate() | activates {target}
     retire() | retires {target}
