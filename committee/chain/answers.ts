@@ -91,7 +91,7 @@ function refusalOf({ host, method }: Asked, reply: Reply, body: Body | null): Ch
   // Fewer blocks at once may help. Whatever else is wrong shows when a single one is refused, too.
   const mayBeTooMuch = hasAccess && !isLimited && (code !== null || TOO_MUCH_STATUS.has(status ?? 0));
   if (method === "eth_getLogs" && (TOO_MUCH.test(reason) || mayBeTooMuch))
-    return refused("RPC_REFUSED", { tooMuch: true });
+    return refused("RPC_REFUSED", { tooMuch: true, ...(TIMED_OUT.test(reason) && { timedOut: true }) });
   const seconds = (said["data"] as Body | null | undefined)?.["backoff_seconds"];
   const askedMs = retryAfterMs ?? (typeof seconds === "number" ? seconds * 1_000 : null);
   const pauseMs = askedMs === null ? null : Math.min(askedMs, LONGEST_PAUSE_MS);

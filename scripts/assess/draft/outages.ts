@@ -42,7 +42,8 @@ export function watchForOutages(chain: Chain): WatchedChain {
       if (!mayBeRefusal(error, blocks)) throw error;
 
       await requireAnswers();
-      if (isRepeated) throw new ChainError("RPC_REFUSED", error.message, error.data);
+      const code = error.data["timedOut"] === true ? "RPC_TIMEOUT" : "RPC_REFUSED";
+      if (isRepeated) throw new ChainError(code, error.message, error.data);
 
       return askTwice(request, blocks, true);
     }

@@ -117,6 +117,13 @@ describe("A draft's DEX pools", function () {
     expect(await draft(failOnce)).to.equal(4);
   });
 
+  it("are not drafted while even a single block's logs time out in the provider's words", async () => {
+    const timeOut: Failing = (method) =>
+      method === "eth_getLogs" && reply(method, 200, -32_000, "query timeout exceeded");
+
+    expect(await draft(timeOut)).to.equal("RPC_TIMEOUT");
+  });
+
   it("are not drafted while the endpoint is down, or times out", async () => {
     expect(await draft(() => fail("NO_ENDPOINT"))).to.equal("NO_ENDPOINT");
 
