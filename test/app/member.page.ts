@@ -298,7 +298,7 @@ describe("A member of the DAO in breakwater dev", function () {
     await see("It will be 1,000,000 USDC");
     await expectUsable(page);
     await propose();
-    await pass("Let the score move the treasury");
+    await pass("Let the score move the treasury's USDC again");
     expect(await readCap()).to.equal(former);
   });
 

@@ -28,6 +28,13 @@ type Edge = AnswerOf<ReturnType<ReturnType<typeof rebalancerAbi.at>["edgeOf"]>>;
 
 const CONFIGURATOR_ROLE = id("CONFIGURATOR_ROLE");
 
+/** The timeline keeps floating-point numbers. An amount of up to 15 digits comes back exactly, and a longer one is cut. */
+const EXACT_DIGITS = new Intl.NumberFormat("en-US", {
+  useGrouping: false,
+  maximumSignificantDigits: 15,
+  roundingMode: "trunc",
+});
+
 const accessAbi = new Abi([
   "function owner() view returns (address)",
   "function hasRole(bytes32 role, address account) view returns (bool)",
@@ -124,9 +131,8 @@ function findUsableCap(
 ): bigint | undefined {
   if (present >= minMove) return present;
 
-  // The timeline keeps floating-point numbers. Their shortest decimal form gives a round amount back exactly.
   const former = tables.findLastAtLeast(setting, Number(minMove));
-  return former === undefined ? undefined : BigInt(former.toLocaleString("en-US", { useGrouping: false }));
+  return former === undefined ? undefined : BigInt(EXACT_DIGITS.format(former));
 }
 
 /** A decoded struct is a list, whose names a spread would lose. */

@@ -376,6 +376,17 @@ describe("The nodes' calls of the treasury", () => {
     expect((await rebalancer.totalCap()).dailyCap).to.equal(totalCap);
   });
 
+  it("get back the highest possible cap, which a floating-point number would exceed", async () => {
+    const { treasury, dao, hooks } = await hinderOwnTreasury([]);
+    const highest = 2n ** 128n - 1n;
+
+    await treasury.asDao.setTotalCap(highest);
+    await treasury.asDao.lowerTotalCap(0);
+    await pressButton(hooks, dao);
+
+    expect((await treasury.rebalancer.totalCap()).dailyCap).to.be.closeTo(highest, highest / 10n ** 14n);
+  });
+
   it("get no button against a vault's own limit, and a warning of it on the button that ends a halt", async () => {
     const { treasury, dao, hooks } = await hinderOwnTreasury(["maxDeposit leaves no room"]);
     await expectNoButton(hooks, dao);
