@@ -229,7 +229,7 @@ abstract contract GuardianHandler is OrderForge {
         bool within = spent < EMERGENCY_BUDGET;
         bool used = _send(draft);
         if (used && !alive) ++broken[4];
-        // The guardian cannot see a reset once somebody else has raised the ladder back to where the order was signed.
+        // This holds the book itself to G4. The guardian cannot see a reset after which somebody else raised the ladder back.
         if (used && draft.resets != its.resets && !its.byHand) ++broken[4];
         if (used && (!timely || !within)) ++broken[5];
         if (rungOf(draft.market) != (used ? draft.order.rung : from)) ++broken[1];

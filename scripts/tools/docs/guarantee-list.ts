@@ -104,7 +104,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`PauseGuardian.trigger`, `BoundedCall`: `NotEnoughGas`",
   ],
   G4: [
-    "Anyone can trigger on a fresh breach. A round counts once, a stale score never, and once the DAO has undone a rung, the same breach does not raise that rung or a lower one again. A freeze that only a shared switch has undone is raised again.",
+    "Anyone can trigger on a fresh breach. A round counts once, a stale score never, and once the DAO has undone a rung, the same breach does not raise that rung or a lower one again. A freeze that only a shared switch has undone is raised again. A signed order dies with the guardian's next raise, but works again if others move the ladder away and back.",
     "`BreachLadder`: reasons `RoundAlreadyUsed`, `ScoreStale`",
   ],
   G5: [
