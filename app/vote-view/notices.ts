@@ -20,8 +20,9 @@ export function listAlerts(vote: VoteState, isOutdated: boolean): readonly Notic
   if (!isUnderWay(vote)) return [];
 
   const due = vote.loans?.reduce((sum, { dueLoans }) => sum + dueLoans, 0) ?? 0;
+  const shares = vote.loans?.map(({ knownBps }) => describeKnownShare(knownBps)).join("") ?? "";
   const harms = trueOf([
-    due > 0 && `${count(due, "loan")} could be liquidated at once.`,
+    due > 0 && `${count(due, "loan")} could be liquidated at once.${shares}`,
     ...(vote.warnings ?? []),
   ]);
 

@@ -1,6 +1,7 @@
 import { describeWindow } from "../scoring/explain/sentence.ts";
 import { RULES_VERSION, nameRules } from "../proposals/rules-hash.ts";
-import { describeContribution, speakingIn } from "../proposals/score.ts";
+import { describeContribution, describePartialPast, speakingIn } from "../proposals/score.ts";
+import { parseSnapshot } from "../proposals/snapshot.ts";
 import { percent, sentence, signedPercent } from "../lib/words.ts";
 import type { CheckState, PricesState } from "../page/check-types.ts";
 import { findRulesVersion, judge, scoreOf, scoreOfProposal, snapshotOf } from "../page/findings.ts";
@@ -106,6 +107,7 @@ function reasonsAgainst(proposal: string, vote?: VoteState): readonly string[] {
     ...found.map((one) => `${signedPercent(one.bps)}  ${describeContribution(one)}`),
     ...(found.length === 0 ? ["No rule speaks against it."] : []),
     ...(lacking === 0 ? [] : [`${lacking} of ${contributions.length} rules lacked what they need.`]),
+    ...describePartialPast(parseSnapshot(JSON.parse(proposal))),
     origin,
   ];
 }

@@ -13,11 +13,15 @@ export const trueOf = (claims: readonly (string | false)[]): string[] =>
 export const signedPercent = (bps: number): string =>
   `${bps < 0 ? "-" : "+"}${percent(Math.abs(bps))}`.padStart(8);
 
-/** Follows the figures about a pool's loans. It rounds down, so that a part never reads as the whole. */
+/** It rounds down, so that a part never reads as the whole. */
+export const formatKnownShare = (knownBps: number): string =>
+  `${percent(Math.min(99_90, knownBps - (knownBps % 10)))} of the pool's debt`;
+
+/** Follows the figures about a pool's loans. */
 export const describeKnownShare = (knownBps: number | undefined): string =>
   knownBps === undefined
     ? ""
-    : ` That counts only the loans that were found, with ${percent(Math.min(99_90, knownBps - (knownBps % 10)))} of the pool's debt.`;
+    : ` That counts only the loans that were found, with ${formatKnownShare(knownBps)}.`;
 
 /** `$1,234`. */
 export const dollars = (usd: number): string => `$${Math.round(usd).toLocaleString("en-US")}`;

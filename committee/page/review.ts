@@ -3,7 +3,7 @@ import { toBeHex } from "ethers";
 import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
 import { isBeyondSearch } from "../proposals/chain/governor-log.ts";
-import type { CreatedProposal, GovernorHistory } from "../proposals/chain/governor-log.ts";
+import type { CreatedProposal } from "../proposals/chain/governor-log.ts";
 import type { Tools } from "../proposals/chain/payload.ts";
 import { listAppointees } from "../proposals/chain/replaced.ts";
 import type { Simulator } from "../proposals/chain/simulate.ts";
@@ -47,21 +47,9 @@ export function judge(
     ...vote,
     review,
     contributions,
+    ...(snapshot.searchedFrom !== undefined && { isProvisional: true }),
     unchecked: [...(vote.unchecked ?? []), ...(isDegraded ? [DEGRADED] : [])],
   };
-}
-
-/** A committee reads all of the governor's events, so a review from some of them says that its class may be another. */
-export function notePartialSearch(
-  review: Review,
-  { searchedFrom }: GovernorHistory,
-  lacksVoters = false,
-): Review {
-  if (searchedFrom === undefined) return review;
-
-  const lacking = `${lacksVoters ? "who has voted on this proposal, and " : ""}what the DAO did before`;
-  const sentence = `The governor's events were searched only from block ${searchedFrom} on. The rules do not know ${lacking}, so a committee may give another class.`;
-  return { ...review, isProvisional: true, unchecked: [sentence, ...(review.unchecked ?? [])] };
 }
 
 const NO_SIMULATOR: Simulator = Object.assign(() => Promise.resolve(null), { hasFailed: () => false });
@@ -101,7 +89,6 @@ export async function examineProposal(
       (await readVote(vote, snapshot, { ...terms, appointees }, at, undefined, proposal)) ?? unknown;
     const doubt = isGateUnknown && terms.bands === null && { isGateUnknown };
 
-    const review = judge({ ...live, ...doubt }, snapshot, terms.bands, isDegraded);
-    return notePartialSearch(review, dao.history, lacksVoters);
+    return judge({ ...live, ...doubt }, snapshot, terms.bands, isDegraded);
   };
 }

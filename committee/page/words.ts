@@ -14,7 +14,7 @@ import { describeUnreadState } from "../proposals/effects/own-contracts.ts";
 import { describeEffect } from "../proposals/effects/sentences.ts";
 import { isUnknown } from "../proposals/effects/unread.ts";
 import { CUT_SHORT } from "../proposals/rules/actions.ts";
-import { reasonOf, scoreProposal, speakingIn } from "../proposals/score.ts";
+import { describePartialPast, reasonOf, scoreProposal, speakingIn } from "../proposals/score.ts";
 import type { ProposalSnapshot } from "../proposals/snapshot.ts";
 import { sentence, trueOf } from "../lib/words.ts";
 import type { CallState, VoteState } from "./types.ts";
@@ -59,7 +59,9 @@ export function wordsOf(snapshot: ProposalSnapshot): ProposalWords {
     module === undefined
       ? TOO_LONG
       : `The votes choose its calls, in the module ${module}: they were not read.`;
-  return proposalInWords(snapshot) ?? { does: [why], calls: [], why: [], unchecked: [why], names: {} };
+  const words = proposalInWords(snapshot) ?? { does: [why], calls: [], why: [], unchecked: [why], names: {} };
+
+  return { ...words, unchecked: [...describePartialPast(snapshot), ...(words.unchecked ?? [])] };
 }
 
 const MOST_SENTENCES = 60;

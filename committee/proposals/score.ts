@@ -173,6 +173,19 @@ export function describeSimulation({ simulation }: Pick<ProposalSnapshot, "simul
   return said;
 }
 
+/** A class is fixed only by members that have all of the governor's events. */
+export function describePartialPast({
+  searchedFrom,
+  votes,
+}: Pick<ProposalSnapshot, "searchedFrom" | "votes">): readonly string[] {
+  if (searchedFrom === undefined) return [];
+
+  const lacking = `${votes === null ? "who votes on this proposal, and " : ""}what the DAO did before`;
+  return [
+    `The governor's events were searched only from block ${searchedFrom} on. The rules do not know ${lacking}, so a committee may give another class.`,
+  ];
+}
+
 /** A revert's text, if it is short and plain. It is untrusted: the proposer may have written it. */
 export function reasonOf(data: Hex): string {
   if (data.length < 10) return "without a reason";

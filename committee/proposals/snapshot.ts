@@ -247,6 +247,8 @@ const fieldsSchema = z.strictObject({
   rulesVersion: count.optional(),
   /** It names the chain's currency. No rule reads it. */
   chainId: count.optional(),
+  /** Set if the governor's events were known only from this block on. No rule reads it. */
+  searchedFrom: count.optional(),
   /** Until when votes were read; what comes after is not in the snapshot. */
   observedAt: moment,
   title: known(text("the title")),

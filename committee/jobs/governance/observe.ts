@@ -1,13 +1,16 @@
 import { withDeadline } from "../../lib/clock.ts";
 import { SignerError } from "../../lib/keys/keys.ts";
+import type { SharedRound } from "../../consensus/network/exchange.ts";
+import type { AcceptedObservation } from "../../consensus/network/round-book.ts";
 import { collect, selectReport } from "../../consensus/quorum/select.ts";
 import type { QuorumReport } from "../../consensus/quorum/select.ts";
 import { ReportError } from "../../consensus/report/observation.ts";
 import type { SignedObservation } from "../../consensus/report/observation.ts";
-import { packScores } from "../../consensus/report/scores.ts";
+import { packScores, unpackScores } from "../../consensus/report/scores.ts";
 import { membershipProblem } from "../../chain/roster.ts";
 import {
   describeContribution,
+  describePartialPast,
   describeSimulation,
   proposalLeaf,
   scoreProposal,
@@ -15,9 +18,6 @@ import {
 } from "../../proposals/score.ts";
 import { takeProposalSnapshot } from "../../proposals/chain/snapshot.ts";
 import type { ProposalNote, ProposalTurn } from "./types.ts";
-
-const PARTIAL_PAST =
-  "This node has not read all of the governor's events yet, so it flags its score as degraded.";
 
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */
 export async function observeProposal(turn: ProposalTurn): Promise<SignedObservation | null> {
@@ -30,8 +30,7 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   });
   const { snapshot, json, root } = taken;
   // The DAO's past says which contracts are its own, so a score from a part of it must fix no class.
-  const isPartial = live.dao.history.searchedFrom !== undefined;
-  const degraded = taken.degraded || isPartial;
+  const degraded = taken.degraded || snapshot.searchedFrom !== undefined;
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();
   const score = scoreProposal(snapshot);
@@ -40,7 +39,7 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
   note.sentences = [
     ...speakingIn(score).map(describeContribution),
     ...describeSimulation(snapshot),
-    ...(isPartial ? [PARTIAL_PAST] : []),
+    ...describePartialPast(snapshot),
   ];
   deps.metrics.set("breakwater_proposal_score_bps", scoreBps, { market: marketId });
   note.reason = membershipProblem(roster, config.member, signer.address, modelHash);
@@ -70,6 +69,21 @@ export const about = ({ governor, proposalId, round }: ProposalNote) => ({
   round: round.toString(),
 });
 
+const listUnflagged = ({ accepted }: SharedRound): AcceptedObservation[] =>
+  [...accepted.values()].filter(
+    ({ signed }) => unpackScores(signed.observation.scores, 1)?.[0]?.degraded === false,
+  );
+
+/** One flag degrades a report of a bare quorum, so slower members are awaited while they can still replace the flagged ones. */
+async function collectUnflagged(shared: SharedRound, quorum: number, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    const lacking = quorum - listUnflagged(shared).length;
+    if (lacking <= 0 || lacking > shared.expected().length) return;
+
+    await shared.changed(signal);
+  }
+}
+
 /** Shares and collects until a quorum stands, or its time is over; null when what stands then may not be reported. */
 export async function agreeOnProposal(
   { note, header, roster, deps, signal }: ProposalTurn,
@@ -90,7 +104,10 @@ export async function agreeOnProposal(
   const selection = await withDeadline(clock, roundTimeoutMs, signal, async (until) => {
     const shared = exchange.share(governor, marketId, { round, quorum, verify, own }, until);
     await collect(shared, patience, until);
-    return selectReport(header, shared.accepted.values(), roster);
+    await collectUnflagged(shared, quorum, until);
+
+    const unflagged = selectReport(header, listUnflagged(shared), roster);
+    return unflagged.ok ? unflagged : selectReport(header, shared.accepted.values(), roster);
   });
   // Being called off is no lack of a quorum.
   signal.throwIfAborted();

@@ -14,11 +14,12 @@ import { listAppointees, warnOfReplacedTargets } from "../../proposals/chain/rep
 import { titleOf } from "../../proposals/chain/snapshot.ts";
 import { ETHER } from "../../proposals/effects/called.ts";
 import { accountOf } from "../../proposals/effects/list.ts";
+import { markPartialPast } from "../../proposals/chain/governor-log.ts";
 import { amountOf } from "../../proposals/effects/sentences.ts";
 import { draftSnapshot } from "../../proposals/snapshot.ts";
 import type { ProposalSnapshot } from "../../proposals/snapshot.ts";
 import { sum } from "../../proposals/tally.ts";
-import { judge, notePartialSearch } from "../review.ts";
+import { judge } from "../review.ts";
 import type { Review } from "../review.ts";
 import { readConditions, readGovernor, voteOf } from "../vote.ts";
 
@@ -113,6 +114,7 @@ export async function examineDraft(
   const snapshot = draftSnapshot({
     dao: config.name,
     chainId,
+    ...markPartialPast(dao.history),
     observedAt: Number(block.timestamp),
     ...known,
     treasury: dao.treasury && [...dao.treasury],
@@ -133,7 +135,7 @@ export async function examineDraft(
   const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
 
   return {
-    ...notePartialSearch(judge(vote, snapshot, bands, hasFailed), dao.history),
+    ...judge(vote, snapshot, bands, hasFailed),
     ...(notKnownYet.length > 0 && { notKnownYet }),
     reverts: snapshot.simulation?.reverts != null,
     cautions: [...warnOfLiquidations(snapshot), ...(isForGovernor ? warnOfMissingEther(snapshot, dao) : [])],

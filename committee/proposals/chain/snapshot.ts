@@ -6,7 +6,7 @@ import { merkleLeaf } from "../../lib/merkle.ts";
 import { readOptionalView } from "../../chain/views.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
 import type { Dao } from "./dao.ts";
-import { isBeyondSearch } from "./governor-log.ts";
+import { isBeyondSearch, markPartialPast } from "./governor-log.ts";
 import type { CreatedProposal } from "./governor-log.ts";
 import { askAt } from "./governors/table.ts";
 import { readExecution } from "./execution.ts";
@@ -51,6 +51,7 @@ export async function takeProposalSnapshot(
     id: proposal.id.toString(),
     rulesVersion: RULES_VERSION,
     chainId: dao.chainId,
+    ...markPartialPast(history),
     observedAt: Number(dao.block.timestamp),
     title: titleOf(proposal.description),
     description: proposal.description,

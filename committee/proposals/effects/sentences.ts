@@ -1,6 +1,6 @@
 import { nameCurrency } from "../../lib/currency.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { usd } from "../../lib/words.ts";
+import { formatKnownShare, usd } from "../../lib/words.ts";
 import type { DecodedCall } from "../decode/calls.ts";
 import {
   SELECTOR_LENGTH,
@@ -211,9 +211,10 @@ function describePower(effect: Effect, to: string, by: string): string {
 }
 
 export function describeLoans(loans: NonNullable<Simulation["loans"]>[number], isPartial = false): string {
-  const { pool, dueLoans, dueUsd } = loans;
+  const { pool, dueLoans, dueUsd, knownBps } = loans;
+  const share = knownBps === undefined ? "" : `, among those found, which hold ${formatKnownShare(knownBps)}`;
   if (isPartial)
-    return `lets at least ${dueLoans} of the loans of ${pool} (${usd(dueUsd)}) be liquidated at once`;
+    return `lets at least ${dueLoans} of the loans of ${pool} (${usd(dueUsd)}) be liquidated at once${share}`;
 
   return `lets ${dueLoans} of the ${loans.loans} loans of ${pool} (${usd(dueUsd)}) be liquidated at once`;
 }

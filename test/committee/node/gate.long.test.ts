@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { AbiCoder, id, parseEther } from "ethers";
 import { network } from "hardhat";
@@ -10,11 +11,14 @@ import type { CheckState } from "../../../committee/page/check-types.ts";
 import { aGate, readRefusal } from "../../fixtures/aGate.ts";
 import type { Gate } from "../../fixtures/aGate.ts";
 import { eventually, gasKey } from "../../fixtures/committee/aCommittee.ts";
+import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { STATE } from "../../fixtures/deployGovernance.ts";
 import { memberKey } from "../../fixtures/deployOracle.ts";
 import { aFundedDao, readPage, THIEF } from "../jobs/governance/aWatchedDao.ts";
 import type { FundedDao } from "../jobs/governance/aWatchedDao.ts";
+
+const NEVER = new AbortController().signal;
 
 const listFailing = (node: RunningNode): string[] =>
   node.checks().flatMap(({ name, ok }) => (ok ? [] : name));
@@ -122,17 +126,55 @@ describe("A member whose committee scores only proposals", function () {
     await untilFailing();
   });
 
+  /** An endpoint without the logs from before now, until `restore` is called. */
+  async function pruneLogs(): Promise<{ tamper: Tamper; restore: () => void }> {
+    let oldestLogs = await connection.ethers.provider.getBlockNumber();
+    await connection.networkHelpers.mine(600);
+
+    return {
+      tamper: (method, [filter]) => {
+        if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < oldestLogs)
+          throw new ChainError("RPC_REFUSED", "Pruned history unavailable.");
+      },
+      restore: () => (oldestLogs = 0),
+    };
+  }
+
+  it("waits for a slow member where another lacks the old events, and says on that one's page what it lacks", async () => {
+    const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
+    const oracle = await connection.ethers.getContractAt("ProposalOracle", gate.addressOf("ProposalOracle"));
+    const endpoint = hardhatEndpoint(connection.provider);
+    let lagMs = 0;
+    const lag: Tamper = (method, params) =>
+      lagMs === 0 ? undefined : delay(lagMs).then(() => endpoint.send(method, params as never, NEVER));
+
+    await Promise.all([node.close(), gate.nodes[3]!.close()]);
+    const { tamper } = await pruneLogs();
+    node = gate.nodes[0] = await gate.startMember(0, { page: { listen: "127.0.0.1:0" } }, { tamper });
+    gate.nodes[3] = await gate.startMember(3, {}, { tamper: lag });
+
+    const grant = await dao.propose(dao.pay(20), "# A small grant\nTransfer 20 VOTE to the grantee.");
+    await dao.untilVote(grant);
+    lagMs = 250;
+    await gate.beginRound();
+    await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
+    lagMs = 0;
+
+    const [{ contributors, degraded }] = await oracle.score(await canceller.proposalMarketId(grant.id));
+    expect([contributors, degraded]).to.deep.equal([3n, false]);
+
+    await eventually("the page shows the own score's doubt", async () => {
+      const vote = (await readPage(node)).votes.find(({ id }) => id === String(grant.id));
+      return vote?.score != null && vote.unchecked?.join().includes("searched only from block") === true;
+    });
+  });
+
   it("scores without the governor's old events, but lets no class be fixed until enough members have them", async () => {
     const canceller = await connection.ethers.getContractAt("RiskCanceller", gate.addressOf("RiskCanceller"));
     const oracle = await connection.ethers.getContractAt("ProposalOracle", gate.addressOf("ProposalOracle"));
-    let oldestLogs = await connection.ethers.provider.getBlockNumber();
-    const tamper: Tamper = (method, [filter]) => {
-      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < oldestLogs)
-        throw new ChainError("RPC_REFUSED", "Pruned history unavailable.");
-    };
 
     await Promise.all(gate.nodes.map((one) => one.close()));
-    await connection.networkHelpers.mine(600);
+    const { tamper, restore } = await pruneLogs();
     for (const member of gate.nodes.keys())
       gate.nodes[member] = await gate.startMember(member, {}, { tamper });
     node = gate.nodes[0]!;
@@ -148,11 +190,11 @@ describe("A member whose committee scores only proposals", function () {
     expect((await oracle.score(market))[0].degraded).to.equal(true);
     await expect(canceller.fixRisk(grant.id)).to.be.revertedWithCustomError(canceller, "ScoreNotFresh");
     expect(await (await fetch(`http://${node.httpAddress}/status`)).text()).to.contain(
-      "has not read all of the governor's events",
+      "searched only from block",
     );
     expect(JSON.stringify(node.checks())).to.contain("name an endpoint that keeps old logs");
 
-    oldestLogs = 0;
+    restore();
     await eventually(
       "the searches end",
       () => !JSON.stringify(gate.nodes.map((one) => one.checks())).includes("old events"),
