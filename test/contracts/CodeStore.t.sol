@@ -27,6 +27,14 @@ contract CodeStoreTest {
         assertTrue(keccak256(some) == keccak256(abi.encodePacked(expected)), "another part");
     }
 
+    function test_ReadsExactlyTheBytesThatWereStored() public {
+        uint256[] memory words = _words(5, 3);
+
+        bytes memory data = CodeStore.read(this.keep(words));
+
+        assertTrue(keccak256(data) == keccak256(abi.encodePacked(words)), "other bytes");
+    }
+
     /// @dev What is read stands in memory of its own.
     function test_ReadsIntoFreshMemory() public {
         address pointer = this.keep(_words(1, 3));

@@ -87,6 +87,20 @@ describe("CollateralSteward, eModes", () => {
     await expect(steward.executeLoosening([id])).not.to.emit(steward, "EModesOpened");
   });
 
+  it("H2 queues an opening anew in the second in which the former expires, and no sooner", async () => {
+    const { steward, id, time } = await networkHelpers.loadFixture(calmAgain);
+    await steward.queueLoosening([id]);
+    const expiresAt = (await time.latest()) + 30 * HOUR;
+
+    await time.setNextBlockTimestamp(expiresAt - 1);
+    await expect(steward.queueLoosening([id])).not.to.emit(steward, "EModesOpeningQueued");
+
+    await time.setNextBlockTimestamp(expiresAt);
+    await expect(steward.queueLoosening([id]))
+      .to.emit(steward, "EModesOpeningQueued")
+      .withArgs(id, 2, FOLLOWED, expiresAt + 6 * HOUR, expiresAt + 30 * HOUR);
+  });
+
   it("H2 queues no opening while the band asks for them closed, in the first such band too", async () => {
     const { steward, id, score, closed } = await networkHelpers.loadFixture(fixture);
     const rounds = [30_00, 30_00, 13_00];

@@ -141,6 +141,19 @@ describe("CollateralSteward, beside another admin", () => {
     }
   });
 
+  it("H7 ends a ramp whose threshold was raised, also while the score is stale", async () => {
+    const { steward, id, write, rounds, score } = await load();
+    await rounds(2, CRISIS);
+    await score({ score: CRISIS, round: 3 }, { status: STATUS.stale });
+    await write({ liquidationThresholdBps: 84_00 });
+
+    await expect(steward.tighten([id]))
+      .to.emit(steward, "RampEnded")
+      .withArgs(id);
+
+    expect((await steward.stateOf(id)).rampTo).to.equal(0);
+  });
+
   it("H6 takes neither the guardian's LTV 0 nor its lifting for an admin's value", async () => {
     const { steward, values, write, rounds } = await load();
     await rounds(1, CRISIS);

@@ -129,6 +129,17 @@ describe("Deleverager.deleverage", () => {
       .withArgs((1_000n * WETH) / 130n, taken);
   });
 
+  it("serves a keeper who asks for exactly what the quote says", async () => {
+    const { deleverager, quote, deleverage } = await setUp();
+    const maxRepay = 1_000n * USDC;
+    const { taken } = await quote({ maxRepay });
+
+    await expect(deleverage({ maxRepay, minTaken: taken + 1n }))
+      .to.be.revertedWithCustomError(deleverager, "TooLittleTaken")
+      .withArgs(taken, taken + 1n);
+    await expect(deleverage({ maxRepay, minTaken: taken })).to.emit(deleverager, "Deleveraged");
+  });
+
   it("D5: tokens that somebody sends to the contract pay for no keeper", async () => {
     const { deleverager, stranger, request, token } = await setUp();
     const usdc = await token("USDC");

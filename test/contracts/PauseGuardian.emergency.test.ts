@@ -44,6 +44,30 @@ describe("PauseGuardian.emergencyRaise", () => {
     });
   }
 
+  it("G3 reverts with NotEnoughGas where the adapter has caught a call that the sender's gas may have cut short", async () => {
+    const { guardian, pauseAdapter, id, order, sign, rung } = await networkHelpers.loadFixture(fixture);
+    const library = await ethers.getContractAt("BoundedCall", guardian);
+    const given = await order();
+    const signatures = await sign(given);
+
+    // The adapter goes on after a call to an invalid instruction, which uses up all the gas that it gets.
+    const burner = ethers.getAddress(`0x${"b".repeat(40)}`);
+    await networkHelpers.setCode(burner, "0xfe");
+    await pauseAdapter.callBack(burner, "0x");
+    const raiseGas = await guardian.RAISE_GAS();
+
+    await expect(guardian.emergencyRaise(given, signatures, { gasLimit: raiseGas }))
+      .to.be.revertedWithCustomError(library, "NotEnoughGas")
+      .withArgs(
+        (left: bigint) => left < raiseGas,
+        (needed: bigint) => needed > raiseGas,
+      );
+    expect(await guardian.emergencyStateOf(id)).to.deep.equal([given.nonce, 1n]);
+
+    await guardian.emergencyRaise(given, signatures, { gasLimit: 2n * raiseGas });
+    expect(await rung()).to.equal(RUNG.freeze);
+  });
+
   it("says what members sign, as EIP-712 has it", async () => {
     const { guardian, order, keys, signing, sign } = await networkHelpers.loadFixture(fixture);
     const given = await order();

@@ -113,6 +113,35 @@ for (const kind of KINDS) {
       }
     });
 
+    it("U3 repeat nothing that the DAO had decided before the successor was created", async () => {
+      const { former, appoint } = await aReplacement(kind);
+      await former.revokeRole(DISABLER_ROLE, brake);
+      await former.grantRole(DISABLER_ROLE, newcomer);
+      const { next, takeOver } = await appoint(brake);
+
+      await takeOver();
+
+      expect(await next.hasRole(DISABLER_ROLE, brake)).to.equal(true);
+      expect(await listRoles(next, newcomer)).not.to.include(true);
+    });
+
+    it("refuse a stranger every command that the predecessor refuses, before and after the takeover", async () => {
+      const { deployed, appoint } = await aReplacement(kind);
+      const { next, takeOver } = await appoint();
+      const listRefused = async (hook: Pick<BaseContract, "getAddress">): Promise<string[]> => {
+        const errors = await tryAll(deployed.attach(await hook.getAddress()), newcomer);
+
+        return [...errors.keys()].filter((name) => errors.get(name) === "AccessControlUnauthorizedAccount");
+      };
+
+      const commands = await listRefused(deployed);
+      expect(commands).to.include.members(["setPolicy", "disable", "grantRole"]);
+      expect(await listRefused(next)).to.deep.equal(commands);
+
+      await takeOver();
+      expect(await listRefused(next)).to.deep.equal(commands);
+    });
+
     it("U3 keep a dismissal from a predecessor of 0.8.0, but never that of the only known admin", async () => {
       const { former, appoint } = await aReplacement(kind, "0.8.0");
       const { next, takeOver } = await appoint();

@@ -113,6 +113,18 @@ describe("SuccessorGuardian", () => {
     expect((await next.stateOf(id)).raisesLeft).to.equal(0);
   });
 
+  it("U2 announces every policy that it takes, and as disabled only those that were", async () => {
+    const { guardian, next, ids, takeOver } = await networkHelpers.loadFixture(fixture);
+    await guardian.disable(ids[1]!);
+
+    await takeOver();
+
+    const taken = await next.queryFilter(next.filters.PolicySet());
+    const disabled = await next.queryFilter(next.filters.PolicyDisabled());
+    expect(taken.map(({ args }) => args.marketId)).to.deep.equal(ids);
+    expect(disabled.map(({ args }) => args.marketId)).to.deep.equal([ids[1]]);
+  });
+
   it("U2 G5 counts an earlier order until it would have left the predecessor's budget", async () => {
     const { next, signing, id, time, raise, takeOver } = await networkHelpers.loadFixture(fixture);
     const ofNext = { ...signing, guardian: await ethers.getContractAt("PauseGuardian", next) };

@@ -140,6 +140,25 @@ describe("TrailingCaps.update with an adaptive rule, on the real Aave", () => {
     expect(await learn(6)).to.equal(hourly);
   });
 
+  it("T9 takes a cap for full only when less than a tenth of its room is free", async () => {
+    const learn = async (roomOf: (free: bigint) => bigint): Promise<bigint> => {
+      const { caps, usdcId, usdcPolicy, look, useUpTo, updateEvery, readEstimate } = await loadQuiet();
+      await useUpTo(100_800_000n * USDC);
+
+      const { cap, used } = await look();
+      const supply = { ...usdcPolicy.supply, minRoom: roomOf(cap - used) };
+      await caps.setPolicy(usdcId, { ...usdcPolicy, supply });
+      await updateEvery(DAY, 1);
+
+      return (await readEstimate()).meanSquare;
+    };
+
+    const atATenth = await learn((free) => 10n * free);
+
+    expect(await learn((free) => 9n * free)).to.equal(atATenth);
+    expect(await learn((free) => 10n * (free + 1n))).to.be.above(atATenth);
+  });
+
   it("T9 takes a year without an update as one quiet day", async () => {
     const learn = async (gap: number) => {
       const { updateEvery, readRoomBps } = await load();

@@ -40,6 +40,15 @@ describe("TrailingCaps.update on the real Aave", () => {
     );
   });
 
+  it("says nothing of a cap that has no rule", async () => {
+    const { caps, update } = await load();
+
+    await update();
+
+    const skips = await caps.queryFilter(caps.filters.CapSkipped());
+    expect(skips.map(({ args }) => args.reason)).not.to.include(REASON.leftOut);
+  });
+
   it("T1 follows a withdrawal down at once, to the least room", async () => {
     const { aave, caps, borrower, weth, id, update } = await load();
     await aave.pool.connect(borrower).withdraw(weth, 700n * WETH, borrower);

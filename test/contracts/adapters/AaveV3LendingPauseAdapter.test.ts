@@ -66,6 +66,23 @@ describe("AaveV3LendingPauseAdapter", () => {
     await expect(loan.deleverage()).to.emit(deleverager, "Deleveraged");
   });
 
+  it("G4 notices that the DAO has opened a lent asset that is the pool's first reserve", async () => {
+    const { aave, dao, tokens } = await setUp();
+    const first = await aave.pool.getReserveAddressById(0);
+    const adapter = await ethers.deployContract("AaveV3LendingPauseAdapter", [
+      aave.providerAddress,
+      dao,
+      [first],
+    ]);
+    await aave.acl.addRiskAdmin(adapter);
+
+    await adapter.raise(aave.pool, tokens.LINK, RUNG.borrowOff);
+    expect(await adapter.rungOf(aave.pool, tokens.LINK)).to.equal(RUNG.borrowOff);
+
+    await aave.configurator.setReserveBorrowing(first, true);
+    expect(await adapter.rungOf(aave.pool, tokens.LINK)).to.equal(RUNG.none);
+  });
+
   it("leaves an eMode's own loans alone", async () => {
     const { aave, adapter, stranger, tokens, supply, borrow } = await setUp();
     await adapter.raise(aave.pool, tokens.WETH, RUNG.borrowOff);

@@ -277,6 +277,28 @@ describe("CometV3CollateralAdapter", () => {
     expect(await held(inForce)).to.equal(false);
   });
 
+  it("H6 is held from a new version of the factory until the DAO upgrades the market to it", async () => {
+    const { address, configurator, proxyAdmin, factory, weth, dao, upgrade } =
+      await networkHelpers.loadFixture(market);
+    const adapter = await ethers.deployContract("CometV3CollateralAdapter", [
+      address,
+      configurator,
+      proxyAdmin,
+      dao,
+    ]);
+    const readHold = async (): Promise<boolean[]> => [
+      await adapter.isVersionChanged(),
+      (await adapter.collateralState(address, weth.address)).held,
+    ];
+    expect(await readHold()).to.deep.equal([false, false]);
+
+    await factory.setVersion(await ethers.deployContract("CometNextFactoryDouble"));
+    expect(await readHold()).to.deep.equal([true, true]);
+
+    await upgrade();
+    expect(await readHold()).to.deep.equal([false, false]);
+  });
+
   it("H6 is held by each pause that the next version of Comet adds, of the market or of this collateral", async () => {
     const { address, configurator, proxyAdmin, weth, wbtc, dao } =
       await networkHelpers.loadFixture(nextMarket);

@@ -90,6 +90,20 @@ describe("CompoundV2CapAdapter on Venus's bytecode", () => {
       .withArgs(usdc.asset);
   });
 
+  it("reverts with MarketUnknown for a market whose getters revert with a word or return none", async () => {
+    const { adapter, usdc, deploy } = await load();
+    const revertsWithZero = "0x60205ffd";
+    const returnsNothing = "0x00";
+
+    for (const code of [revertsWithZero, returnsNothing]) {
+      await networkHelpers.setCode(usdc.address, code);
+
+      await expect(deploy([usdc.address]))
+        .to.be.revertedWithCustomError(adapter, "MarketUnknown")
+        .withArgs(usdc.address);
+    }
+  });
+
   it("T6 reads a cap of 0 as no limit, and any other as the most that it allows", async () => {
     const { usdc, govern, usageOf } = await load();
 

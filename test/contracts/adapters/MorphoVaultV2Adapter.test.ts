@@ -50,6 +50,14 @@ describe("MorphoVaultV2Adapter", () => {
     expect([await capOf(steth), await capOf(link)]).to.deep.equal([0n, 400_000n * USDC]);
   });
 
+  it("reverts with AnotherVault when asked what it can adjust in a vault that is not its own", async () => {
+    const { adapter, address, v1, steth } = await networkHelpers.loadFixture(fixture);
+
+    await expect(adapter.adjustable(v1.vault, steth.params.collateralToken))
+      .to.be.revertedWithCustomError(adapter, "AnotherVault")
+      .withArgs(v1.vault, address);
+  });
+
   it("G1 a freeze closes one collateral to the allocator and to deposits", async () => {
     const { vault, allocator, route, steth, link, lend, deposit, freeze } =
       await networkHelpers.loadFixture(fixture);

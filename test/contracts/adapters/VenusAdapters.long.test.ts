@@ -179,6 +179,18 @@ for (const kind of VENUS_KINDS) {
       expect((await caps.usageOf(pool.address, usdc.asset)).used[1]).to.be.above(used[1]);
     });
 
+    it("name the highest cap that they can write", async () => {
+      const { pool, usdc, caps } = await load();
+      const { most } = await caps.usageOf(pool.address, usdc.asset);
+
+      await caps.writeCap(pool.address, usdc.asset, SUPPLY_CAP, most);
+      expect((await caps.usageOf(pool.address, usdc.asset)).caps[0]).to.equal(most);
+
+      await expect(
+        caps.writeCap(pool.address, usdc.asset, SUPPLY_CAP, most + 1n),
+      ).to.be.revertedWithCustomError(caps, "CapRefused");
+    });
+
     it("never write a cap of 0, and read one as a cap that allows nothing", async () => {
       const { pool, usdc, stranger, caps, govern } = await load();
       await expect(caps.writeCap(pool.address, usdc.asset, BORROW_CAP, 0)).to.be.revertedWithCustomError(

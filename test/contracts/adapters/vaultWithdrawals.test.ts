@@ -145,6 +145,20 @@ describe("A freeze on a Morpho Vault V2", () => {
     );
   });
 
+  it("M3 lets a market use about half of the gas, and keeps the rest for the next", async () => {
+    const { adapter, vault, address, asset, steth, lend, addMarketLike, inVault } =
+      await networkHelpers.loadFixture(aVaultV2);
+    await lend(await addMarketLike(steth), 30_000n * USDC);
+    await vault.decreaseAbsoluteCap(collateralIdData(steth), 0);
+    const irm = await ethers.getContractAt("MorphoRateDouble", steth.params.irm);
+    await irm.setFault(steth.oracle, FAULT["burns its gas"]);
+
+    const receipt = await (await adapter.withdrawIdle(address, asset, { gasLimit: 10_000_000 })).wait();
+
+    expect(receipt!.gasUsed).to.be.within(4_500_000n, 5_500_000n);
+    expect(await inVault()).to.equal(30_000n * USDC);
+  });
+
   for (const fault of ["reverts", "burns its gas"] as const)
     it(`M3 M4 a market that ${fault} stops neither the guardian nor the next market, and is emptied later`, async () => {
       const { vault, address, asset, dao, steth, lend, addMarketLike, inVault } =

@@ -2,10 +2,12 @@
 pragma solidity 0.8.37;
 
 import {BasicAdapter, Rung} from "../../../contracts/adapters/BasicAdapter.sol";
+import {ICollateralAdapter, Parameter} from "../../../contracts/interfaces/ICollateralAdapter.sol";
 import {IRiskOracle} from "../../../contracts/interfaces/IRiskOracle.sol";
 import {BreakwaterSuite, MarketId} from "../../../contracts/testing/BreakwaterSuite.sol";
 import {CHEATS} from "../../../contracts/testing/libraries/Cheats.sol";
 import {RatioLender, RatioLenderAdapter} from "../../mocks/RatioLender.sol";
+import {ScriptedCollateralAdapter} from "../../mocks/ScriptedCollateralAdapter.sol";
 
 /// @dev The repository has its own build in the place of the package's.
 contract SuiteOfOwnBuild is BreakwaterSuite {
@@ -69,6 +71,21 @@ contract BreakwaterSuiteTest {
         require(_suite.tighten(market) && _lender.read(address(0)).ltv == 76, "the first band's target");
     }
 
+    function test_CutsACap_WhereTheAdapterCannotMoveTheLtv() external {
+        ScriptedCollateralAdapter adapter = new ScriptedCollateralAdapter();
+        ICollateralAdapter.CollateralState memory state;
+        state.parameters = ICollateralAdapter.Parameters(80_00, 85_00, 1_000, 500);
+        adapter.setState(SILVER, state);
+        adapter.setFixed(uint8(1 << uint8(Parameter.Ltv)));
+        MarketId market = _suite.guard(address(adapter), address(0), address(_lender), SILVER);
+
+        _suite.report(market, 20_00);
+        _suite.tighten(market);
+
+        state = adapter.collateralState(address(_lender), SILVER);
+        require(state.parameters.supplyCap == 950 && state.parameters.ltvBps == 80_00, "the first band's cap");
+    }
+
     function test_RevertWhen_TheHooksAreSwapped() external {
         RatioLenderAdapter swapped = new RatioLenderAdapter(
             address(_lender),
@@ -119,6 +136,19 @@ contract BreakwaterSuiteTest {
         (, IRiskOracle.Status ofGold) = _suite.oracle().score(_market);
         require(ofSilver == IRiskOracle.Status.Degraded && ofGold == IRiskOracle.Status.Unknown, "statuses");
         require(_lender.read(SILVER).ltv == 9, "the target of both bands");
+    }
+
+    function test_ScoresSeveralMarketsInOneRound() external {
+        MarketId[] memory named = new MarketId[](2);
+        named[0] = _market;
+        named[1] = _suite.list(address(_lender), SILVER);
+
+        _suite.report(named, 40_00, false);
+
+        for (uint256 i = 0; i < named.length; ++i) {
+            (IRiskOracle.ScoreRecord memory record, IRiskOracle.Status status) = _suite.oracle().score(named[i]);
+            require(status == IRiskOracle.Status.Fresh && record.score.toUint() == 40_00, "each has the score");
+        }
     }
 
     function test_RevertWhen_TheStewardCouldNeverAct() external {

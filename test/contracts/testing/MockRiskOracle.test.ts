@@ -52,6 +52,27 @@ describe("MockRiskOracle", () => {
     }
   });
 
+  it("numbers a round by the clock, and takes the next for a second score in it", async () => {
+    const { mock, market, setScore } = await networkHelpers.loadFixture(fixture);
+    const roundLength = await mock.roundLength();
+    const round = BigInt(await networkHelpers.time.latest()) / roundLength + 1n;
+    await networkHelpers.time.increaseTo(round * roundLength);
+
+    for (const expected of [round, round + 1n]) {
+      await setScore(10_00);
+      expect((await mock.score(market)).record.round).to.equal(expected);
+    }
+  });
+
+  it("gives a score on which all members agree when no spread is named", async () => {
+    const { mock, market } = await networkHelpers.loadFixture(fixture);
+
+    await mock["setScore(bytes32,uint16)"](market, 10_00);
+
+    const { score, spread, degraded } = (await mock.score(market)).record;
+    expect([score, spread, degraded]).to.deep.equal([10_00n, 0n, false]);
+  });
+
   it("drives the real steward and guardian, a round with each score", async () => {
     const { mock, lender, target, market } = await networkHelpers.loadFixture(fixture);
     const [admin] = await ethers.getSigners();
