@@ -30,7 +30,7 @@ export async function explain(input: Input, say: (line: string) => void): Promis
   const members = observations.map((one) => ({ member: one.member, scoreBps: scoreOf(check, one) }));
   const own =
     members.find((one) => one.member === member)?.scoreBps ??
-    refuse(`Node ${member} gave no score of its own in this round: ask the web app of another member.`);
+    refuse(`Node ${member} has no score of its own in this report: ask the web app of another member.`);
   const reasons = reasonsOf(check, name, vote) ?? refuse(check.missing ?? `Node ${member} does not say why.`);
   const steps = [];
   const by = input.chain === null ? "the node" : "the contract";

@@ -58,7 +58,7 @@ export async function* judge({ report, shown, by, grounds, run, who }: Case): As
   const own = report.observations.find(({ member }) => member === grounds.member);
   const signed = own === undefined ? null : scoreOf(report, own);
   if (own === undefined || signed === null) {
-    const text = `Node ${grounds.member}, which answers you, gave no score of its own: there is none to compute.`;
+    const text = `Node ${grounds.member}, which answers you, has no score of its own in this report: there is none to compute.`;
     yield { step: "score", ...unknown(text) };
     return;
   }

@@ -65,14 +65,16 @@ const liftOnAave: Lifting = async (guarded, rung) => {
 };
 
 const liftOnComet: Lifting = async (guarded, _, logs) => {
-  const { call } = openSection("Compound v3", guarded);
+  const { quote, call } = openSection("Compound v3", guarded);
   const market = guarded.pool.governed[0]!;
   const read = (view: string): Promise<boolean> =>
     (market as Contract)
       .getFunction(view)()
       .catch(() => false) as Promise<boolean>;
 
-  if (await read("isWithdrawPaused")) await call(market, "pause", false, false, false, false, false);
+  quote("If withdrawals or absorbing are paused");
+  if ((await read("isWithdrawPaused")) || (await read("isAbsorbPaused")))
+    await call(market, "pause", false, false, false, false, false);
 
   for (const [index] of readEvents(logs, "CollateralDeactivated(uint24 index)"))
     await call(market, "activateCollateral(index)", index);

@@ -102,6 +102,36 @@ describeRows("The owner can undo every rung", (open, name) => {
       }
     });
 
+  if (name === "comet" || name === "cometNext")
+    it("keeps a freeze while it stops absorbing as the runbook says, and gets every setting back", async () => {
+      const guarded = await open();
+      const { connection, pool, pauseAdapter } = guarded;
+      const [{ asset }] = pool.collaterals;
+      const market = await connection.ethers.getContractAt("CometNextDouble", pool.address);
+      const asMultisig = await connection.ethers.getContractAt(
+        "CometNextDouble",
+        pauseAdapter.target,
+        pool.owner,
+      );
+      const before = await pool.readSettings();
+
+      await guarded.order(RUNG.freeze);
+      const logs = await connection.ethers.provider.getLogs({ fromBlock: "latest" });
+      await asMultisig.pause(
+        await market.isSupplyPaused(),
+        await market.isTransferPaused(),
+        await market.isWithdrawPaused(),
+        true,
+        await market.isBuyPaused(),
+      );
+      expect(await market.isAbsorbPaused()).to.equal(true);
+      expect(await pauseAdapter.rungOf(pool.address, asset)).to.equal(RUNG.freeze);
+
+      await LIFTINGS[name](guarded, RUNG.freeze, logs);
+      expect(await market.isAbsorbPaused()).to.equal(false);
+      expect(await pool.readSettings()).to.deep.equal(before);
+    });
+
   it("gets every setting back with the calls that an alert named before the freeze", async () => {
     const guarded = await open();
     const before = await guarded.pool.readSettings();
