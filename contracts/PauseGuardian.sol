@@ -35,7 +35,8 @@ import {MarketId} from "./types/MarketId.sol";
 ///   transaction has no gas left. A call with too little gas reverts: less gas never gives another result.
 /// - G4 Anyone may trigger. A round counts once; a stale score counts never; a rung that has had its effect stays spent
 ///   until the score falls below `exit`, also when the DAO lowers the ladder meanwhile. Orders that were signed before a
-///   raise are dead after it: none outlives the DAO's undoing of that raise. Only an asset's own switch shows such a
+///   raise by this contract are dead after it: none outlives the DAO's undoing of that raise. An order works again if
+///   others move the ladder away and back, unless `voidOrders` is called. Only an asset's own switch shows the DAO's
 ///   decision: while an adapter says that a shared switch has undone a freeze, the rungs up to Freeze count as armed.
 /// - G5 For each market, no stretch as long as the budget's period holds more raises on scores than the budget, nor more
 ///   emergency raises to one rung than theirs. An order for a lower rung spends nothing of a higher rung's budget. Where

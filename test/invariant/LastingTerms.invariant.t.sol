@@ -104,6 +104,28 @@ contract LastingTermsTest {
         assertRuleHolds(_older);
     }
 
+    /// @dev The limit of X7. The canceller may not cancel a proposal from before its activation (X3).
+    function test_X7_ARevocationFromBeforeTheActivationStillEndsTheGate() external {
+        _newer.endGate(0);
+        _newer.propose(2);
+        _newer.wait(1);
+        _newer.vote(0);
+        _newer.wait(4);
+
+        _newer.activate(0);
+        _newer.wait(1);
+        _newer.propose(0);
+        _newer.wait(1);
+        _newer.vote(0);
+        uint256 drains = _newer.drainsExecuted();
+
+        _newer.executeAll();
+        _newer.executeAll();
+
+        assertTrue(_newer.revocations() == 1 && _newer.drainsExecuted() == drains + 1, "the gate outlasted it");
+        assertRuleHolds(_newer);
+    }
+
     /// @dev Reverts in the end, which undoes the order.
     function runAndUndo(uint256 order) external {
         uint256[STEPS] memory steps = [uint256(0), 1, 2, 3, 4, 5];

@@ -48,6 +48,8 @@ abstract contract LastingTermsHandler is CancellerWorld {
     IRetirableCanceller[] private _cancellers;
     /// @dev By the governor's clock; zero while it holds its role.
     mapping(IRetirableCanceller => uint256) private _revokedAt;
+    /// @dev The snapshot of the proposal that revoked its role.
+    mapping(IRetirableCanceller => uint256) private _revocationSnapshot;
 
     constructor() {
         _install(IRetirableCanceller(address(CANCELLER)));
@@ -234,18 +236,24 @@ abstract contract LastingTermsHandler is CancellerWorld {
         if (entry.kind == Kind.Drain) ++drainsExecuted;
         if (entry.kind == Kind.Revoke && _revokedAt[entry.subject] == 0) {
             _revokedAt[entry.subject] = GOVERNOR.clock();
+            _revocationSnapshot[entry.subject] = entry.snapshot;
             ++revocations;
         }
         return true;
     }
 
-    /// @dev A revocation is the only way out, and only if the proposal could be cancelled for a whole delay before it.
+    /// @dev A revocation is the only way out. It is older than the activation that gated the proposal (X3), or else the
+    /// proposal could be cancelled for a whole delay before it.
     function _isStillHeld(Entry storage entry) private view returns (bool) {
         uint256 earliest = entry.snapshot + VOTING_PERIOD + (IS_OLDER ? MIN_DELAY / 12 : MIN_DELAY);
 
         for (uint256 i = 0; i < entry.holders.length; ++i) {
-            uint256 revokedAt = _revokedAt[entry.holders[i]];
-            if (revokedAt == 0 || revokedAt <= earliest) return true;
+            IRetirableCanceller holder = entry.holders[i];
+            if (_revokedAt[holder] == 0) return true;
+
+            uint256 activation = holder.gatedAfter();
+            bool isRevocationOlder = _revocationSnapshot[holder] <= activation && activation < entry.snapshot;
+            if (_revokedAt[holder] <= earliest && !isRevocationOlder) return true;
         }
         return false;
     }
