@@ -104,26 +104,20 @@ contract LastingTermsTest {
         assertRuleHolds(_older);
     }
 
-    /// @dev The limit of X7. The canceller may not cancel a proposal from before its activation (X3).
     function test_X7_ARevocationFromBeforeTheActivationStillEndsTheGate() external {
         _newer.endGate(0);
-        _newer.propose(2);
-        _newer.wait(1);
-        _newer.vote(0);
-        _newer.wait(4);
-
+        _passRevocation();
         _newer.activate(0);
-        _newer.wait(1);
-        _newer.propose(0);
-        _newer.wait(1);
-        _newer.vote(0);
-        uint256 drains = _newer.drainsExecuted();
 
-        _newer.executeAll();
-        _newer.executeAll();
+        _assertDrainIsFreed();
+    }
 
-        assertTrue(_newer.revocations() == 1 && _newer.drainsExecuted() == drains + 1, "the gate outlasted it");
-        assertRuleHolds(_newer);
+    function test_X7_ARevocationFromBeforeAStricterSettingStillEndsTheGate() external {
+        _newer.loosen(1);
+        _passRevocation();
+        _newer.loosen(3);
+
+        _assertDrainIsFreed();
     }
 
     /// @dev Reverts in the end, which undoes the order.
@@ -140,6 +134,29 @@ contract LastingTermsTest {
 
         assertRuleHolds(_newer);
         revert OrderEnded(_newer.cancellations());
+    }
+
+    /// @dev It is left unexecuted for a year.
+    function _passRevocation() private {
+        _newer.propose(2);
+        _newer.wait(1);
+        _newer.vote(0);
+        _newer.wait(4);
+    }
+
+    /// @dev The limit of X7: the revocation keeps the laxer terms of its own snapshot, and frees a later drain.
+    function _assertDrainIsFreed() private {
+        uint256 drains = _newer.drainsExecuted();
+        _newer.wait(1);
+        _newer.propose(0);
+        _newer.wait(1);
+        _newer.vote(0);
+
+        _newer.executeAll();
+        _newer.executeAll();
+
+        assertTrue(_newer.revocations() == 1 && _newer.drainsExecuted() == drains + 1, "the gate outlasted it");
+        assertRuleHolds(_newer);
     }
 
     function _takeStep(uint256 step) private {

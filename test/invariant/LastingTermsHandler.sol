@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
 import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IExemptionRecord} from "../../contracts/interfaces/IExemptionRecord.sol";
 import {IGovernorRiskGate} from "../../contracts/interfaces/IGovernorRiskGate.sol";
 import {IRetirableCanceller} from "../../contracts/interfaces/IRetirableCanceller.sol";
@@ -50,6 +51,8 @@ abstract contract LastingTermsHandler is CancellerWorld {
     mapping(IRetirableCanceller => uint256) private _revokedAt;
     /// @dev The snapshot of the proposal that revoked its role.
     mapping(IRetirableCanceller => uint256) private _revocationSnapshot;
+    /// @dev When the DAO last raised its classes above the normal quorum.
+    mapping(IRetirableCanceller => uint256) private _tightenedAt;
 
     constructor() {
         _install(IRetirableCanceller(address(CANCELLER)));
@@ -119,6 +122,8 @@ abstract contract LastingTermsHandler is CancellerWorld {
         vm.prank(address(TIMELOCK));
         if (seed % 2 == 0) canceller.setExemptTarget(TREASURY, isOn);
         else canceller.setRiskSettings(settings);
+
+        if (seed % 2 == 1 && !isOn) _tightenedAt[canceller] = GOVERNOR.clock();
     }
 
     /// @notice From whatever state: the normal quorum retires every canceller, waits, and executes a new drain.
@@ -242,8 +247,8 @@ abstract contract LastingTermsHandler is CancellerWorld {
         return true;
     }
 
-    /// @dev A revocation is the only way out. It is older than the activation that gated the proposal (X3), or else the
-    /// proposal could be cancelled for a whole delay before it.
+    /// @dev A revocation is the only way out. It is older than an activation or a stricter setting (X1, X3), or else
+    /// the proposal could be cancelled for a whole delay before it.
     function _isStillHeld(Entry storage entry) private view returns (bool) {
         uint256 earliest = entry.snapshot + VOTING_PERIOD + (IS_OLDER ? MIN_DELAY / 12 : MIN_DELAY);
 
@@ -251,8 +256,7 @@ abstract contract LastingTermsHandler is CancellerWorld {
             IRetirableCanceller holder = entry.holders[i];
             if (_revokedAt[holder] == 0) return true;
 
-            uint256 activation = holder.gatedAfter();
-            bool isRevocationOlder = _revocationSnapshot[holder] <= activation && activation < entry.snapshot;
+            bool isRevocationOlder = _revocationSnapshot[holder] <= Math.max(holder.gatedAfter(), _tightenedAt[holder]);
             if (_revokedAt[holder] <= earliest && !isRevocationOlder) return true;
         }
         return false;
