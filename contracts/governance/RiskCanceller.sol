@@ -33,7 +33,8 @@ import {CancellerRules} from "./CancellerRules.sol";
 ///   asks the oracle. In a guardian's seat, cancelling calls above 160 KB may need more gas than a transaction can have.
 /// - X7 The terms at a proposal's snapshot decide for good. No retirement, activation, setting or exempt call frees it.
 ///   A normal quorum can take the role away only with a proposal whose vote begins after every gated one has begun,
-///   or with one whose own terms are laxer: it is rated Low, or older than an activation or a stricter setting (X1, X3).
+///   or with one that needs only that quorum under the terms of its own snapshot, such as one from before the
+///   activation (X1, X3).
 ///
 /// It adds no delay, and does nothing unless somebody calls `cancel` within the timelock's delay.
 ///

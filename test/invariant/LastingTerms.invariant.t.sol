@@ -151,6 +151,7 @@ contract LastingTermsTest {
         _newer.propose(0);
         _newer.wait(1);
         _newer.vote(0);
+        assertTrue(_newer.isLatestHeld(), "the drain needed only the normal quorum");
 
         _newer.executeAll();
         _newer.executeAll();

@@ -118,12 +118,13 @@ abstract contract LastingTermsHandler is CancellerWorld {
         IGovernorRiskGate.RiskSettings memory settings = _drawSettings(0);
         bool isOn = (seed >> 1) % 2 == 0;
         if (isOn) (settings.elevatedQuorumBps, settings.strictQuorumBps) = (100_00, 100_00);
+        bool wasLax = canceller.riskSettings().strictQuorumBps == 100_00;
 
         vm.prank(address(TIMELOCK));
         if (seed % 2 == 0) canceller.setExemptTarget(TREASURY, isOn);
         else canceller.setRiskSettings(settings);
 
-        if (seed % 2 == 1 && !isOn) _tightenedAt[canceller] = GOVERNOR.clock();
+        if (seed % 2 == 1 && wasLax && !isOn) _tightenedAt[canceller] = GOVERNOR.clock();
     }
 
     /// @notice From whatever state: the normal quorum retires every canceller, waits, and executes a new drain.
@@ -146,6 +147,11 @@ abstract contract LastingTermsHandler is CancellerWorld {
     function executeAll() public {
         for (uint256 i = 0; i < _entries.length; ++i) _queue(i);
         for (uint256 i = _entries.length; i > 0; --i) _execute(i - 1);
+    }
+
+    /// @notice Whether the newest proposal needed more than the normal quorum when its vote began.
+    function isLatestHeld() public view returns (bool) {
+        return _entries[_entries.length - 1].holders.length > 0;
     }
 
     function _install(IRetirableCanceller canceller) private {

@@ -313,7 +313,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`RiskCanceller.cancel`: `ClassNotFinal`; `fixRisk` alone reads the oracle",
   ],
   X7: [
-    "The terms at a proposal's snapshot decide for good: no retirement, activation, setting or exempt call frees it. A normal quorum can take the canceller's role away only with a proposal whose vote begins after every gated one has begun, or with one whose own terms are laxer: it is rated Low, or older than an activation or a stricter setting (X1, X3).",
+    "The terms at a proposal's snapshot decide for good: no retirement, activation, setting or exempt call frees it. A normal quorum can take the canceller's role away only with a proposal whose vote begins after every gated one has begun, or with one that needs only that quorum under the terms of its own snapshot, such as one from before the activation (X1, X3).",
     "`GatedPeriods`, `CancellerRules.isExemptFor`",
   ],
   X8: [

@@ -32,7 +32,7 @@ function describePower({ dao, canceller, seat }: Gate): string {
 function describeLimit({ isOutdated }: Gate): string {
   return isOutdated
     ? OUTDATED_GATE
-    : "Whoever can pass a proposal at the normal quorum can also retire the gate. That frees no earlier proposal, so an attacker needs two public votes, one after the other, with at least a voting period of notice between them. Breakwater's alerts warn of the first. A proposal from before the activation that has passed, and still waits, can end the gate without notice.";
+    : "Whoever can pass a proposal at the normal quorum can also retire the gate. That frees no earlier proposal, so an attacker needs two public votes, one after the other, with at least a voting period of notice between them. Breakwater's alerts warn of the first. A proposal that was made before the activation can end the gate without notice.";
 }
 
 /** A canceller of release 0.7.0 knows no retirement, and would cancel the proposal that retires its successor. */
