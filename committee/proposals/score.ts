@@ -173,7 +173,7 @@ export function describeSimulation({ simulation }: Pick<ProposalSnapshot, "simul
   return said;
 }
 
-/** A class is fixed only by members that have all of the governor's events. */
+/** Warns if the snapshot rests on a part of the governor's events. */
 export function describePartialPast({
   searchedFrom,
   votes,

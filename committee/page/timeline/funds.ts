@@ -134,13 +134,14 @@ const WAITS = new Map<bigint, string>([
 async function readEdge(address: Hex, edgeId: Hex, tables: Tables, deps: FundDeps): Promise<FundReading> {
   const { at } = deps;
   const rebalancer = rebalancerAbi.at(address);
-  const [edge, state, { direction, reason }, holder, asset] = await readViews(
+  const [edge, state, { direction, reason }, holder, asset, total] = await readViews(
     [
       rebalancer.edgeOf(edgeId),
       rebalancer.stateOf(edgeId),
       rebalancer.preview(edgeId),
       rebalancer.treasury(),
       rebalancer.asset(),
+      rebalancer.totalCap(),
     ],
     at,
   );
@@ -182,13 +183,14 @@ async function readEdge(address: Hex, edgeId: Hex, tables: Tables, deps: FundDep
   const troubles = [WAITS.get(reason) ?? overdue ?? [], obstacles].flat();
   const proposal =
     obstacles.length === 0 ? undefined : await suggestRestart(address, edgeId, token, tables, deps);
+  const dailyCap = total.dailyCap < edge.dailyCap ? total.dailyCap : edge.dailyCap;
   const advice = obstacles.length > 0 && proposal === undefined ? [SEE_CHECK] : [];
 
   return {
     kind: "treasury",
     title: `The treasury has ${formatTokens(from.assets, token)} in ${from.name}, and ${formatTokens(refuge.assets, token)} in the refuge ${refuge.name}`,
     isUnusual: isInRefuge || troubles.length > 0,
-    ending: `${troubles.length === 0 ? rule : [...troubles.map(sentence), ...advice].join(" ")} At most ${formatTokens(edge.dailyCap, token)} move a day.`,
+    ending: `${troubles.length === 0 ? rule : [...troubles.map(sentence), ...advice].join(" ")} At most ${formatTokens(dailyCap, token)} move a day.`,
     ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
     ...(proposal && { proposal }),
   };

@@ -361,6 +361,12 @@ describe("The nodes' calls of the treasury", () => {
       await expectNoButton(hooks, dao, await ethers.provider.getBlockNumber());
     });
 
+  it("are shown with the lower of their two caps", async () => {
+    const { hooks } = await hinderOwnTreasury(["below the least move"]);
+
+    expect((await readMarkets(hooks))[0]!.ending).to.contain("At most 0 TKN move a day.");
+  });
+
   it("get back the newest usable caps to the last digit, not an older and higher one", async () => {
     const { treasury, dao, hooks } = await hinderOwnTreasury([]);
     const { asDao, rebalancer, edgeId } = treasury;
