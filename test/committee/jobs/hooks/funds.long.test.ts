@@ -362,9 +362,11 @@ describe("The nodes' calls of the treasury", () => {
     });
 
   it("are shown with the lower of their two caps", async () => {
-    const { hooks } = await hinderOwnTreasury(["below the least move"]);
+    for (const obstacle of ["a daily cap is below", "below the least move"]) {
+      const { hooks } = await hinderOwnTreasury([obstacle]);
 
-    expect((await readMarkets(hooks))[0]!.ending).to.contain("At most 0 TKN move a day.");
+      expect((await readMarkets(hooks))[0]!.ending).to.contain("At most 0 TKN move a day.");
+    }
   });
 
   it("get back the newest usable caps to the last digit, not an older and higher one", async () => {
