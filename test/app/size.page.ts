@@ -14,7 +14,15 @@ describe("The size of the page", () => {
       await session.send("Network.setCacheDisabled", { cacheDisabled: true });
       await session.send("Network.emulateNetworkConditions", SLOW);
       let bytes = 0;
-      session.on("Network.loadingFinished", ({ encodedDataLength }) => (bytes += encodedDataLength));
+      // A request of the view before the reload may finish after it, and is no part of this view.
+      const begun = new Set<string>();
+      session.on("Network.requestWillBeSent", ({ requestId, type }) => {
+        if (type === "Document") begun.clear();
+        begun.add(requestId);
+      });
+      session.on("Network.loadingFinished", ({ requestId, encodedDataLength }) => {
+        if (begun.has(requestId)) bytes += encodedDataLength;
+      });
       const load = async (): Promise<number> => {
         bytes = 0;
         await page.reload();
