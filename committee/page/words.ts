@@ -61,7 +61,7 @@ export function wordsOf(snapshot: ProposalSnapshot): ProposalWords {
       : `The votes choose its calls, in the module ${module}: they were not read.`;
   const words = proposalInWords(snapshot) ?? { does: [why], calls: [], why: [], unchecked: [why], names: {} };
 
-  return { ...words, unchecked: [...describePartialPast(snapshot), ...(words.unchecked ?? [])] };
+  return { ...words, unchecked: [...describePartialPast(snapshot), ...words.unchecked] };
 }
 
 const MOST_SENTENCES = 60;

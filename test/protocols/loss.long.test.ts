@@ -137,8 +137,8 @@ describeRows("A freeze stops the loss", (open, name) => {
   }
 
   if (otherLeak !== undefined)
-    it(`loses USD ${otherLeak?.usd ?? 0} to the protocol's own kind of attack`, async () => {
-      expect(await measureOtherAttack(RUNG.freeze)).to.be.closeTo(otherLeak?.usd ?? 0, LEAST_USD);
+    it(`loses USD ${otherLeak.usd} to the protocol's own kind of attack`, async () => {
+      expect(await measureOtherAttack(RUNG.freeze)).to.be.closeTo(otherLeak.usd, LEAST_USD);
     });
 
   if (otherLeak?.isStoppedByPause)
