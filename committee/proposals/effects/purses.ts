@@ -136,8 +136,11 @@ export function toVotes(shares: bigint, token: Hex, { assets }: ProposalSnapshot
 export const shareOf = (amount: bigint, whole: bigint): number =>
   Math.min(1, Math.max(0, ratio(amount, whole)));
 
+/** One in a thousand, with room for the rounding of a share that is computed from prices. */
+const LEAST_SHOWN = 0.001 - 1e-12;
+
 export const inWords = (share: number): string =>
-  share < 0.001 ? "less than 0.1 %" : share > 1.001 ? "more than all" : `${(100 * share).toFixed(1)} %`;
+  share < LEAST_SHOWN ? "less than 0.1 %" : share > 1.001 ? "more than all" : `${(100 * share).toFixed(1)} %`;
 
 /** Whether the calls say that the DAO's own accounts pay more than the simulation took from them. */
 export function isContradicted(

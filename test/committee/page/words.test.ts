@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { proposalInWords } from "../../../committee/page/words.ts";
+import { inWords } from "../../../committee/proposals/effects/purses.ts";
 import { TREASURY, WETH, WETH_MARKET, snapshotOf } from "../../app/sixProposals.ts";
 
 const doesOf = (key: string) => proposalInWords(snapshotOf(key))!.does;
@@ -13,6 +14,13 @@ describe("A proposal in words", () => {
     expect(doesOf("hidden")).to.deep.equal([
       `2,000 WETH worth USD 454,000 (9.2 % of the treasury) go from the treasury to ${proposerOf("hidden")}.`,
     ]);
+  });
+
+  it("does not call one in a thousand less than 0.1 %, whatever the price", () => {
+    for (let price = 199; price < 203; price += 0.01)
+      expect(inWords((100 * price) / (100_000 * price))).to.equal("0.1 %");
+
+    expect(inWords(0.000_999)).to.equal("less than 0.1 %");
   });
 
   it("says who gains power over what", () => {
