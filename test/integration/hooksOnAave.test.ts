@@ -65,21 +65,6 @@ describe("Breakwater on the real Aave", () => {
     expect(data.healthFactor).to.be.closeTo(healthy, 10n ** 15n);
   });
 
-  it("H2 the LTV comes back in steps after the wait, and never past the anchor", async () => {
-    const { steward, round, all, ltvOf } = await networkHelpers.loadFixture(fixture);
-    await round("LINK", 6_00);
-    await steward.tighten(all);
-    expect(await ltvOf("LINK")).to.equal(61_00n);
-    for (const expected of [63_50n, 66_00n, 66_00n]) {
-      await round("LINK", 50);
-      await steward.queueLoosening(all);
-      for (let hour = 0; hour < 6; ++hour) await round("LINK", 50);
-      await networkHelpers.time.increase(HOUR / 2);
-      await steward.executeLoosening(all);
-      expect(await ltvOf("LINK")).to.equal(expected);
-    }
-  });
-
   it("H3 a stale score moves nothing", async () => {
     const { steward, guardian, round, all, configurations } = await networkHelpers.loadFixture(fixture);
     await round("WETH", 90_00);

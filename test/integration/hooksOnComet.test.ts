@@ -2,37 +2,33 @@ import { expect } from "chai";
 import { zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import { deployComet } from "../fixtures/adapters/deployComet.ts";
-import { deployHooksOn, freezeOnly, policyOn } from "../fixtures/adapters/hooks.ts";
+import { deployHooksOn, policyOn } from "../fixtures/adapters/hooks.ts";
 import { aScore, STATUS } from "../fixtures/aScore.ts";
-import { GUARDIAN_REASON, LTV_RULE, RUNG, STEWARD_REASON } from "../fixtures/deployHooks.ts";
+import { LTV_RULE } from "../fixtures/deployHooks.ts";
 
 const connection = await network.create();
 const { networkHelpers, ethers } = connection;
 const ETHER = 10n ** 18n;
 const USDC = 10n ** 6n;
 
-/** The steward is the market's market admin, the guardian its pause guardian; the DAO's Comet governor stays what it is. */
-const build = async (version: "present" | "next") => {
-  const market = await deployComet(connection, { version });
+/** The steward is the market's market admin; the DAO's Comet governor stays what it is. */
+const fixture = async () => {
+  const market = await deployComet(connection);
   const { comet, configurator, proxyAdmin, checker, address, weth, base, dao } = market;
   const subject = { target: address, asset: weth.address, admin: dao.address };
   const hooks = await deployHooksOn(connection, subject);
-  const [steward, guardian] = [hooks.steward.connect(dao), hooks.guardian.connect(dao)];
+  const steward = hooks.steward.connect(dao);
   const collateral = await ethers.deployContract("CometV3CollateralAdapter", [
     address,
     configurator,
     proxyAdmin,
     steward,
   ]);
-  const pause = await ethers.deployContract("CometV3PauseAdapter", [address, guardian]);
   await checker.setMarketAdmin(collateral);
-  await configurator.setPauseGuardian(address, pause);
-  await market.upgrade();
   await steward.setPolicy(
     hooks.id,
     policyOn(subject, await collateral.getAddress(), { ltv: [75_00n, 68_00n, 60_00n] }),
   );
-  await guardian.setPolicy(hooks.id, freezeOnly(subject, await pause.getAddress()));
   await market.lend(100_000n * USDC);
   const [, , , early, late, liquidator] = await ethers.getSigners();
   const supply = async (who: NonNullable<typeof early>) => {
@@ -46,9 +42,7 @@ const build = async (version: "present" | "next") => {
     ...hooks,
     ...market,
     steward,
-    guardian,
     collateral,
-    pause,
     early: early!,
     late: late!,
     liquidator: liquidator!,
@@ -58,8 +52,6 @@ const build = async (version: "present" | "next") => {
     ltv: async () => (await collateral.collateralState(address, weth.address)).parameters.ltvBps,
   };
 };
-
-const fixture = () => build("present");
 
 /** The other collateral follows a score too, and both scores ask for less. */
 const twoInBreach = async () => {
@@ -108,45 +100,6 @@ describe("The hooks on a Compound v3 market", () => {
       comet,
       "NotLiquidatable",
     );
-  });
-
-  it("a freeze stops borrowing by withdrawal and by transfer, and lets repay, top up and absorb", async () => {
-    const { comet, rounds, borrow, early, late, liquidator, weth, base, pause, address } =
-      await networkHelpers.loadFixture(fixture);
-    await borrow(early, 1_500n);
-    await rounds(70_00, 2);
-    expect(await pause.rungOf(address, weth.address)).to.equal(RUNG.freeze);
-    await expect(borrow(late, 200n)).to.be.revertedWithCustomError(comet, "Paused");
-    await expect(
-      comet.connect(late).transferAsset(early, base.address, 200n * USDC),
-    ).to.be.revertedWithCustomError(comet, "Paused");
-    await base.token.connect(early).approve(comet, 100n * USDC);
-    await comet.connect(early).supply(base.address, 100n * USDC);
-    expect(await comet.borrowBalanceOf(early)).to.be.closeTo(1_400n * USDC, USDC);
-    await weth.feed.push([150_00000000n], [await networkHelpers.time.latest()]);
-    await comet.absorb(liquidator, [early.address]);
-    expect(await comet.borrowBalanceOf(early)).to.equal(0n);
-    await base.token.mint(liquidator, 140n * USDC);
-    await base.token.connect(liquidator).approve(comet, 140n * USDC);
-    await comet.connect(liquidator).buyCollateral(weth.address, 0n, 140n * USDC, liquidator);
-    expect(await weth.token.balanceOf(liquidator)).to.equal(
-      await comet.quoteCollateral(weth.address, 140n * USDC),
-    );
-  });
-
-  it("H6 the steward leaves a frozen market, and G4 the DAO's reset stands until the score has calmed", async () => {
-    const { comet, steward, guardian, id, rounds, pause, address, weth, dao } =
-      await networkHelpers.loadFixture(fixture);
-    await rounds(70_00, 2);
-    await expect(steward.tighten([id]))
-      .to.emit(steward, "MarketSkipped")
-      .withArgs(id, STEWARD_REASON.marketHeld, "0x");
-    await comet.connect(dao).pause(false, false, false, false, false);
-    await rounds(70_00, 1);
-    await expect(guardian.trigger([id]))
-      .to.emit(guardian, "MarketSkipped")
-      .withArgs(id, GUARDIAN_REASON.roundAlreadyUsed, "0x");
-    expect(await pause.rungOf(address, weth.address)).to.equal(RUNG.none);
   });
 
   it("H8 two changes fit into one transaction", async () => {

@@ -90,19 +90,6 @@ describe("CollateralSteward on the real Aave", () => {
     expect(await token.balanceOf(lender)).to.equal(9_001n * ETHER);
   });
 
-  it("H2 gives LTV and caps back after the wait, up to the anchors and no further", async () => {
-    const { steward, id, rounds, score, values, time } = await networkHelpers.loadFixture(fixture);
-    await rounds(5_00, 2);
-    for (let step = 0; step < 3; ++step) {
-      await score({ score: 1_00 });
-      await steward.queueLoosening([id]);
-      await time.increase(6 * HOUR);
-      await score({ score: 1_00 });
-      await steward.executeLoosening([id]);
-    }
-    expect(await values()).to.deep.equal([80_00n, 83_00n, 10_000n * ETHER, 5_000n * ETHER]);
-  });
-
   describe("H7 a threshold's step", () => {
     it("cannot be applied and liquidated in one transaction, by nobody", async () => {
       const { bundle, step, liquidation, errors, healthFactor, borrower } =

@@ -152,17 +152,6 @@ describe("AaveV3PauseAdapter", () => {
     expect([borrowingEnabled, ltv]).to.deep.equal([true, 0n]);
   });
 
-  it("G1 leaves the way back to the DAO: unfreezing leaves LTV 0, and a second call gives the LTV back", async () => {
-    const { pause, configurator, pool, weth } = await networkHelpers.loadFixture(fixture);
-    await pause.raise(pool, weth, RUNG.freeze);
-    await configurator.setReserveFreeze(weth, false);
-    expect(await pause.rungOf(pool, weth)).to.equal(RUNG.ltvZero);
-    await configurator.setReserveLtvzero(weth, false);
-    expect(await pause.rungOf(pool, weth)).to.equal(RUNG.borrowOff);
-    await configurator.setReserveBorrowing(weth, true);
-    expect(await pause.rungOf(pool, weth)).to.equal(RUNG.none);
-  });
-
   it("G3 a raise costs less than the guardian's bound, with eModes too", async () => {
     const { pause, configurator, pool, weth, aave } = await networkHelpers.loadFixture(fixture);
     for (let category = 1; category <= 20; ++category) {

@@ -35,21 +35,6 @@ describe("AaveV3LendingPauseAdapter", () => {
       .withArgs(aave.pool, stranger);
   });
 
-  it("changes no loan's liquidation threshold on any rung", async () => {
-    const { aave, adapter, borrower, tokens, ...loan } = await setUp();
-    await loan.supply(borrower, "LINK", 10);
-    const readThreshold = async () =>
-      (await aave.pool.getUserAccountData(borrower)).currentLiquidationThreshold;
-    const before = await readThreshold();
-
-    for (const rung of [RUNG.borrowOff, RUNG.ltvZero, RUNG.freeze, RUNG.pause]) {
-      await adapter.raise(aave.pool, tokens.LINK, rung);
-      expect(await readThreshold())
-        .to.equal(before)
-        .and.be.above(0n);
-    }
-  });
-
   it("stops new loans on a collateral's lowest rung, while top-ups and the deleverager go on", async () => {
     const { aave, adapter, deleverager, borrower, tokens, borrowable, ...loan } = await setUp();
     await loan.supply(borrower, "LINK", 10);

@@ -29,6 +29,10 @@ const shared = () => cometSharedPauseWorld(connection);
 const market = () => deployComet(connection);
 const nextMarket = () => deployComet(connection, { version: "next" });
 
+/** The DAO's account stands for the steward. */
+const deployCollateralAdapter = ({ address, configurator, proxyAdmin, dao }: CometMarketDouble) =>
+  ethers.deployContract("CometV3CollateralAdapter", [address, configurator, proxyAdmin, dao]);
+
 /** What the Configurator refuses to change. */
 const NEVER_STAGED: readonly string[] = ["baseToken", "trackingIndexScale"];
 
@@ -278,14 +282,9 @@ describe("CometV3CollateralAdapter", () => {
   });
 
   it("H6 is held from a new version of the factory until the DAO upgrades the market to it", async () => {
-    const { address, configurator, proxyAdmin, factory, weth, dao, upgrade } =
-      await networkHelpers.loadFixture(market);
-    const adapter = await ethers.deployContract("CometV3CollateralAdapter", [
-      address,
-      configurator,
-      proxyAdmin,
-      dao,
-    ]);
+    const comet = await networkHelpers.loadFixture(market);
+    const { address, factory, weth, upgrade } = comet;
+    const adapter = await deployCollateralAdapter(comet);
     const readHold = async (): Promise<boolean[]> => [
       await adapter.isVersionChanged(),
       (await adapter.collateralState(address, weth.address)).held,
@@ -300,14 +299,9 @@ describe("CometV3CollateralAdapter", () => {
   });
 
   it("H6 is held by each pause that the next version of Comet adds, of the market or of this collateral", async () => {
-    const { address, configurator, proxyAdmin, weth, wbtc, dao } =
-      await networkHelpers.loadFixture(nextMarket);
-    const adapter = await ethers.deployContract("CometV3CollateralAdapter", [
-      address,
-      configurator,
-      proxyAdmin,
-      dao,
-    ]);
+    const comet = await networkHelpers.loadFixture(nextMarket);
+    const { address, weth, wbtc, dao } = comet;
+    const adapter = await deployCollateralAdapter(comet);
     const next = await ethers.getContractAt("CometNextDouble", address, dao);
     const held = async (asset: string) => (await adapter.collateralState(address, asset)).held;
     const both = async () => [await held(weth.address), await held(wbtc.address)];

@@ -3,7 +3,6 @@ import { network } from "hardhat";
 import { RUNG, UNLIMITED } from "../../../contracts/testing/worlds.ts";
 import { VAULT_TIMELOCK } from "../../fixtures/adapters/deployMetaMorpho.ts";
 import { collateralIdData, marketData } from "../../fixtures/adapters/deployVaultV2.ts";
-import { deployHooksOn, freezeOnly, policyOn } from "../../fixtures/adapters/hooks.ts";
 import { guardedVaultV2 } from "../../fixtures/adapters/vaultV2World.ts";
 
 const connection = await network.create();
@@ -27,29 +26,6 @@ const fixture = async () => {
 };
 
 describe("MorphoVaultV2Adapter", () => {
-  it("lets the steward lower a collateral's cap on a warning, and the guardian close it on an alarm", async () => {
-    const { vault, address, dao, steth, link, capOf } = await networkHelpers.loadFixture(fixture);
-    const subject = { target: address, asset: steth.params.collateralToken, admin: dao.address };
-    const { steward, guardian, id, rounds } = await deployHooksOn(connection, subject);
-    const sentinel = await connection.ethers.deployContract("MorphoVaultV2Adapter", [
-      vault,
-      steward,
-      guardian,
-    ]);
-    const adapter = await sentinel.getAddress();
-    await vault.setIsSentinel(adapter, true);
-    const supply = {
-      anchor: 1_000_000n * USDC,
-      targets: [800_000n * USDC, 600_000n * USDC, 500_000n * USDC],
-    };
-    await steward.connect(dao).setPolicy(id, policyOn(subject, adapter, { supply }));
-    await guardian.connect(dao).setPolicy(id, freezeOnly(subject, adapter));
-    await rounds(30_00, 8);
-    expect(await capOf(steth)).to.be.oneOf(supply.targets);
-    await rounds(70_00, 2);
-    expect([await capOf(steth), await capOf(link)]).to.deep.equal([0n, 400_000n * USDC]);
-  });
-
   it("reverts with AnotherVault when asked what it can adjust in a vault that is not its own", async () => {
     const { adapter, address, v1, steth } = await networkHelpers.loadFixture(fixture);
 

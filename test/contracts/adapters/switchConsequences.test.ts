@@ -60,36 +60,27 @@ async function anAave() {
 }
 
 /** For each rung, what it refuses beyond the rung below it. */
-const PROTOCOLS = [
-  {
-    name: "Aave v3.6",
-    build: anAave,
-    ladder: {
-      none: [],
-      borrowOff: ["borrow it"],
-      ltvZero: ["borrow against it", "withdraw other collateral"],
-      freeze: ["supply it"],
-      pause: ["withdraw it", "transfer it", "repay it"],
-    },
-  },
-] as const;
+const LADDER = {
+  none: [],
+  borrowOff: ["borrow it"],
+  ltvZero: ["borrow against it", "withdraw other collateral"],
+  freeze: ["supply it"],
+  pause: ["withdraw it", "transfer it", "repay it"],
+} as const;
 
-for (const { name, build, ladder } of PROTOCOLS)
-  describe(`The guardian's switches on ${name}`, () => {
-    it("refuse on each rung what the manual says, and nothing else", async () => {
-      const { actions, raise } = await build();
-      const expected: string[] = [];
+describe("The guardian's switches on Aave v3.6", () => {
+  it("refuse on each rung what the manual says, and nothing else", async () => {
+    const { actions, raise } = await anAave();
+    const expected: string[] = [];
 
-      for (const [rung, refused] of Object.entries<readonly string[]>(ladder)) {
-        await raise(RUNG[rung as keyof typeof RUNG]);
-        expected.push(...refused);
+    for (const [rung, refused] of Object.entries<readonly string[]>(LADDER)) {
+      await raise(RUNG[rung as keyof typeof RUNG]);
+      expected.push(...refused);
 
-        expect(await listRefused(actions), rung).to.deep.equal(expected);
-      }
-    });
+      expect(await listRefused(actions), rung).to.deep.equal(expected);
+    }
   });
 
-describe("The guardian's switches on Aave v3.6, beyond plain loans", () => {
   it("keep a borrower of the asset in an e-mode once its borrowing is off", async () => {
     const { aave, pool, tokens, raise } = await anAave();
     const eMode = 9;
