@@ -17,6 +17,7 @@ import {
   speakingIn,
 } from "../../proposals/score.ts";
 import { takeProposalSnapshot } from "../../proposals/chain/snapshot.ts";
+import { missesEndangeredLoans } from "../../proposals/simulation/loans.ts";
 import type { ProposalNote, ProposalTurn } from "./types.ts";
 
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */
@@ -29,8 +30,12 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
     decides: live.decides,
   });
   const { snapshot, json, root } = taken;
-  // The DAO's past says which contracts are its own, so a score from a part of it must fix no class.
-  const degraded = taken.degraded || snapshot.searchedFrom !== undefined;
+  const { simulation, searchedFrom } = snapshot;
+  // A score from a part of the DAO's past, or of a pool's loans, may be too low, so it must fix no class.
+  const degraded =
+    taken.degraded ||
+    searchedFrom !== undefined ||
+    (simulation !== null && missesEndangeredLoans(simulation, config.pools));
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();
   const score = scoreProposal(snapshot);

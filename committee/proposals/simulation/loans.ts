@@ -169,6 +169,26 @@ const TERMS = new Set(
     .concat("price source", "price oracle"),
 );
 
+/** An LTV bounds only new loans, and no loan rests on a term that was 0. */
+function mayEndangerLoans({ what, before, after }: NonNullable<Simulation["changes"]>[number]): boolean {
+  if (!TERMS.has(what) || what === "ltv" || what === "eModeLtvZero") return false;
+  if (before === 0n || before === after) return false;
+
+  return what !== "threshold" || before === null || after === null || after < before;
+}
+
+/** Whether the calls may make loans liquidatable that a node with these pools should have counted, and has not. */
+export function missesEndangeredLoans(
+  { changes = [], unreadLoans = [] }: Simulation,
+  pools: readonly PoolReader["config"][],
+): boolean {
+  const isUnread = pools.some(
+    ({ pool, protocol }) => PROTOCOLS[protocol].hasAaveBook && unreadLoans.includes(pool),
+  );
+
+  return isUnread && changes.some(mayEndangerLoans);
+}
+
 export async function readLoans(
   markets: readonly PoolTerms[],
   changes: NonNullable<Simulation["changes"]>,
