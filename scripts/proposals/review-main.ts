@@ -48,13 +48,21 @@ export async function main(options: ReviewOptions): Promise<void> {
     if (options.page) await serve(reviews, review, options.port ?? 0);
     else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
     if (missing !== undefined && !options.page) throw new ReviewError(missing);
-    if (options["fail-from"] !== undefined) {
-      const skipsLoans = options.loans && draft?.actions.some(({ delegatecall }) => delegatecall) === true;
-      failFrom(options["fail-from"], reviews, skipsLoans);
-    }
+
+    const whyNoLoans = options.loans ? explainSkippedLoans(draft, chain) : undefined;
+    if (options["fail-from"] !== undefined) failFrom(options["fail-from"], reviews, whyNoLoans);
+    if (whyNoLoans !== undefined) say(whyNoLoans);
   } finally {
     chain?.rpc.close();
   }
+}
+
+function explainSkippedLoans(draft: DraftFile | undefined, chain: Chain | undefined): string | undefined {
+  if (chain === undefined) return "Without an endpoint, --loans finds no loans: name one with --rpc.";
+
+  return draft?.actions.some(({ delegatecall }) => delegatecall)
+    ? "A delegatecall is not simulated, so its effect on the loans is unknown: list the calls one by one."
+    : undefined;
 }
 
 /** 1 says that the review failed, and 2 that the command line is wrong. */
@@ -63,7 +71,7 @@ const EXIT_RISKY = 3;
 function failFrom(
   least: RiskClass,
   { proposals, isPartial = false, isIncomplete }: Reviews,
-  skipsLoans: boolean,
+  whyNoLoans: string | undefined,
 ): void {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
@@ -78,10 +86,7 @@ function failFrom(
     throw new ReviewError(
       "Calls that were not simulated, or loans that were not found, may give a proposal a worse class: see what the review has not checked. Run this again, or name an endpoint that takes state overrides.",
     );
-  if (count === 0 && skipsLoans)
-    throw new ReviewError(
-      "A delegatecall is not simulated, so its effect on the loans is unknown: list the calls one by one.",
-    );
+  if (count === 0 && whyNoLoans !== undefined) throw new ReviewError(whyNoLoans);
   if (count === 0) return;
 
   say(

@@ -221,6 +221,18 @@ describe("The commands about proposals", function () {
         .and.contain("The calls were not simulated");
     });
 
+    it("does not pass a draft with --loans without an endpoint", async () => {
+      const file = world.write("calls.json", [
+        { to: THIEF, data: call(TERMS, world.weth, 80_00, 82_90, 105_00) },
+      ]);
+      const told = await world.breakwater("review", file, "--loans");
+      const failed = await world.breakwater("review", file, "--loans", "--fail-from", "Strict");
+
+      expect([told.code, failed.code]).to.deep.equal([0, 1]);
+      for (const { stderr } of [told, failed]) expect(stderr).to.contain("name one with --rpc");
+      expect((await world.breakwater("review", file, "--fail-from", "Strict")).code).to.equal(0);
+    });
+
     it("refuses in a sentence what is no governor, no proposal or no draft", async () => {
       const cases: readonly (readonly [string[], RegExp])[] = [
         [["--governor", world.pool], /is no OpenZeppelin Governor and no Governor Bravo/],
