@@ -49,20 +49,21 @@ export function watchForOutages(chain: Chain): WatchedChain {
     }
   }
 
-  /** A search of logs goes on after a timeout with a smaller range, and fails by itself if that does not help. */
-  const ask = <Answer>(
-    request: () => Promise<Answer>,
-    isSearch = false,
-    blocks: number | null = null,
-  ): Promise<Answer> =>
-    askTwice(request, blocks).catch((error: unknown) => {
-      if (!isSearch) seen.push(error);
+  const ask = <Answer>(request: () => Promise<Answer>): Promise<Answer> =>
+    askTwice(request, null).catch((error: unknown) => {
+      seen.push(error);
       throw error;
     });
 
+  /** A search of logs goes on after a timeout with a smaller range, and fails by itself if that does not help. */
+  const send: Chain["rpc"]["send"] = (method, params, ...rest) => {
+    const request = () => plain.send(method, params, ...rest);
+
+    return method === "eth_getLogs" ? askTwice(request, blocksOf(method, params)) : ask(request);
+  };
+
   const rpc: Chain["rpc"] = {
-    send: (method, params, ...rest) =>
-      ask(() => plain.send(method, params, ...rest), method === "eth_getLogs", blocksOf(method, params)),
+    send,
     call: (...request) => ask(() => plain.call(...request)),
     block: (...request) => ask(() => plain.block(...request)),
     head: (until) => ask(() => plain.head(until)),
