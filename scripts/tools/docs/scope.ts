@@ -77,7 +77,10 @@ export function renderScopes(): string {
   const rest = globSync(["contracts/**/*.sol", "test/{contracts,invariant}/**/*.{test.ts,t.sol}"]).filter(
     (file) => !placed.has(file) && !file.startsWith("contracts/testing/"),
   );
-  if (rest.length > 0) throw new Error(`${rest.join(", ")}: in no scope of scripts/tools/scopes.ts.`);
+  if (rest.length > 0)
+    throw new Error(
+      `${rest.join(", ")}: in no scope. Add each to a row of SCOPES in scripts/tools/scopes.ts.`,
+    );
 
   return renderPage("Audit scopes", "scripts/tools/scopes.ts", [
     "A source that several scopes import is listed under the first of them. A guarantee is listed where it is enforced, but those of the hooks (H, G, T) also depend on the adapter in use. Lines exclude comments and blank lines. `npm run test:long` takes `--scope` too.",
