@@ -340,6 +340,14 @@ describe("CometV3CollateralAdapter", () => {
 });
 
 describe("CometV3PauseAdapter", () => {
+  it("G1 leaves supplying, absorbing and buying open in a freeze", async () => {
+    const { adapter, target, asset, closed } = await networkHelpers.loadFixture(pause);
+
+    await adapter.raise(target, asset, RUNG.freeze);
+
+    expect(await closed()).to.deep.equal(["Transfer", "Withdraw"]);
+  });
+
   it("G1 keeps the DAO's flags: one call overwrites all five, so it reads them first", async () => {
     const { adapter, target, asset, daoActs, closed } = await networkHelpers.loadFixture(pause);
     // Everything but transfers.
