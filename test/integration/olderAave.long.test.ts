@@ -2,10 +2,17 @@ import { expect } from "chai";
 import { dataSlice, id } from "ethers";
 import { network } from "hardhat";
 import { rmSync } from "node:fs";
+import { lowerHex } from "../../committee/lib/hex.ts";
+import { surveyAave } from "../../committee/pool/aave/loans.ts";
+import { createBookReader } from "../../committee/pool/bookkeeper.ts";
 import { readChain } from "../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../scripts/assess/files.ts";
 import { examplePrices } from "../../scripts/assess/prices.ts";
+import { NEVER, aBorrowerStore } from "../committee/pool/aLendingPool.ts";
+import { call } from "../committee/proposals/aProposal.ts";
+import { simulated } from "../committee/proposals/chain/aSimulatedMarket.ts";
 import { FILE, aTrial } from "../fixtures/aTrial.ts";
+import { hardhatRpc } from "../fixtures/committee/hardhatEndpoint.ts";
 import { deployAaveV30 } from "../fixtures/deployAaveV30.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
 import { anEndpoint } from "../scripts/assess/anEndpoint.ts";
@@ -13,6 +20,7 @@ import type { Endpoint } from "../scripts/assess/anEndpoint.ts";
 import { aFolder, assessOne, listenToErrors, optionsOf } from "../scripts/assess/assessing.ts";
 
 const IMPLEMENTATION = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc";
+const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
 const MONTH = 30 * 86_400;
 
 const connection = await network.create();
@@ -51,6 +59,49 @@ describe("An Aave pool before v3.6", () => {
     endpoint = await anEndpoint(connection.provider);
   });
   after(() => endpoint.close());
+
+  describe("in a proposal", () => {
+    /** What becomes of the loans if the thresholds of WETH and wstETH fall to 70 %. */
+    async function simulateCuts({ pool, provider, reserves }: Awaited<ReturnType<typeof deployAaveV30>>) {
+      const address = lowerHex(await pool.getAddress());
+      const configurator = (await provider.getFunction("getPoolConfigurator")()) as string;
+      const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
+
+      const rpc = hardhatRpc(connection.provider);
+      const block = await rpc.head(NEVER);
+      const reader = createBookReader({
+        survey: (at) => surveyAave(address, at),
+        rpc,
+        store: aBorrowerStore(),
+        pool: address,
+        fromBlock: 0n,
+        onProgress: () => undefined,
+      });
+      const book = () => reader.read(block, { reader: rpc, multicall, blockHash: block.hash, signal: NEVER });
+
+      const cuts = [reserves.WETH, reserves.wstETH].map(
+        ({ token }) => [configurator, call(TERMS, token.target, 65_00, 70_00, 105_00)] as const,
+      );
+      return (await simulated(connection, cuts, { book })).simulation;
+    }
+
+    it("counts the loans that become liquidatable, and spares the one whose eMode keeps its threshold", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const { loans, unreadLoans } = await simulateCuts(aave);
+
+      expect(unreadLoans).to.equal(undefined);
+      expect(loans?.[0]).to.include({ loans: 3, dueLoans: 1 });
+      expect(loans?.[0]?.dueUsd).to.be.closeTo(15_000, 100);
+    });
+
+    it("does not count them where an eMode has its own price source", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+      await aave.configure("setEModeCategory", 1, 90_00, 93_00, 101_00, aave.reserves.WETH.token, "Ether");
+      const { loans, unreadLoans } = await simulateCuts(aave);
+
+      expect([loans, unreadLoans?.length]).to.deep.equal([undefined, 1]);
+    });
+  });
 
   describe("in assess", () => {
     let readings = 0;

@@ -17,7 +17,7 @@ import {
   speakingIn,
 } from "../../proposals/score.ts";
 import { takeProposalSnapshot } from "../../proposals/chain/snapshot.ts";
-import { missesEndangeredLoans } from "../../proposals/simulation/loans.ts";
+import { listUncountedPools } from "../../proposals/simulation/loans.ts";
 import type { ProposalNote, ProposalTurn } from "./types.ts";
 
 /** Scores a proposal, keeps why, and signs; null when this node may not sign for it in this round, so that it only listens. */
@@ -30,12 +30,9 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
     decides: live.decides,
   });
   const { snapshot, json, root } = taken;
-  const { simulation, searchedFrom } = snapshot;
+  const uncounted = listUncountedPools(snapshot.simulation, config.pools);
   // A score from a part of the DAO's past, or of a pool's loans, may be too low, so it must fix no class.
-  const degraded =
-    taken.degraded ||
-    searchedFrom !== undefined ||
-    (simulation !== null && missesEndangeredLoans(simulation, config.pools));
+  const degraded = taken.degraded || snapshot.searchedFrom !== undefined || uncounted.length > 0;
   // What was called off meanwhile is not signed any more.
   signal.throwIfAborted();
   const score = scoreProposal(snapshot);
@@ -45,6 +42,9 @@ export async function observeProposal(turn: ProposalTurn): Promise<SignedObserva
     ...speakingIn(score).map(describeContribution),
     ...describeSimulation(snapshot),
     ...describePartialPast(snapshot),
+    ...uncounted.map(
+      (pool) => `This score fixes no class, because not all loans of ${pool} could be valued.`,
+    ),
   ];
   deps.metrics.set("breakwater_proposal_score_bps", scoreBps, { market: marketId });
   note.reason = membershipProblem(roster, config.member, signer.address, modelHash);

@@ -110,7 +110,7 @@ export async function compareLoans(pool: Hex, book: AaveBook, run: Run): Promise
 }
 
 async function readRules(address: Hex, { pool: rules }: AaveBook, ask: Ask): Promise<Rules | null> {
-  const [pool, ids] = [poolAbi.at(address), [...rules.eModes.keys()]];
+  const pool = poolAbi.at(address);
   const [provider] = await answersOf([pool.ADDRESSES_PROVIDER()], ask);
   const [oracle] = await answersOf([providerAbi.at(provider ?? NOBODY).getPriceOracle()], ask);
   const prices = priceOracleAbi.at(oracle ?? NOBODY);
@@ -121,6 +121,26 @@ async function readRules(address: Hex, { pool: rules }: AaveBook, ask: Ask): Pro
     ]),
     ask,
   );
+  // A reserve that had no price has none to lose.
+  const isUnread = rules.reserves.some(
+    ({ price }, i) => price > 0n && (ofAssets[2 * i] == null || ofAssets[2 * i + 1] == null),
+  );
+  if (isUnread) return null;
+
+  const configurations = rules.reserves.map((_, i) => decodeConfiguration(ofAssets[2 * i] ?? 0n));
+  const reserves = rules.reserves.map((reserve, i) => {
+    const { ltv = 0n, threshold = 0n } = configurations[i] ?? {};
+    return { ...reserve, price: ofAssets[2 * i + 1] ?? 0n, ltvBps: ltv, thresholdBps: threshold };
+  });
+  const eModes =
+    (await readEModes(address, rules, ask)) ?? (await readOlderEModes(address, rules, configurations, ask));
+
+  return eModes && { reserves, eModes };
+}
+
+async function readEModes(address: Hex, { eModes }: AavePool, ask: Ask): Promise<Rules["eModes"] | null> {
+  const pool = poolAbi.at(address);
+  const ids = [...eModes.keys()];
   const terms = await answersOf(
     ids.map((id) => pool.getEModeCategoryCollateralConfig(id)),
     ask,
@@ -129,22 +149,42 @@ async function readRules(address: Hex, { pool: rules }: AaveBook, ask: Ask): Pro
     ids.flatMap((id) => [pool.getEModeCategoryCollateralBitmap(id), pool.getEModeCategoryLtvzeroBitmap(id)]),
     ask,
   );
-  // A reserve that had no price has none to lose, and pools before v3.6 lack the last bitmap.
-  const isUnread =
-    rules.reserves.some(
-      ({ price }, i) => price > 0n && (ofAssets[2 * i] == null || ofAssets[2 * i + 1] == null),
-    ) || ids.some((_, i) => terms[i] == null || bitmaps[2 * i] == null);
-  if (isUnread) return null;
-  const reserves = rules.reserves.map((reserve, i) => {
-    const { ltv, threshold } = decodeConfiguration(ofAssets[2 * i] ?? 0n);
-    return { ...reserve, price: ofAssets[2 * i + 1] ?? 0n, ltvBps: ltv, thresholdBps: threshold };
-  });
-  const eModes = [...rules.eModes].map(([id, mode], i) => {
+  // Pools before v3.6 lack the last bitmap.
+  if (ids.some((_, i) => terms[i] == null || bitmaps[2 * i] == null)) return null;
+
+  const read = [...eModes].map(([id, mode], i) => {
     const { ltv: ltvBps = 0n, threshold: thresholdBps = 0n } = terms[i] ?? {};
     const [collateral, ltvZero] = [bitmaps[2 * i] ?? 0n, bitmaps[2 * i + 1] ?? 0n];
     return [id, { ...mode, ltvBps, thresholdBps, collateral, ltvZero }] as const;
   });
-  return { reserves, eModes: new Map(eModes) };
+  return new Map(read);
+}
+
+/** Before v3.2, each reserve names its one e-mode. Null also for a mode with a price source of its own. */
+async function readOlderEModes(
+  address: Hex,
+  { eModes }: AavePool,
+  configurations: readonly { readonly eMode: bigint }[],
+  ask: Ask,
+): Promise<Rules["eModes"] | null> {
+  const all = await answersOf(
+    [...eModes.keys()].map((id) => poolAbi.at(address).getEModeCategoryData(id)),
+    ask,
+  );
+
+  const read = [...eModes].flatMap(([id, mode], i) => {
+    const data = all[i];
+    if (data?.priceSource !== NOBODY) return [];
+
+    const collateral = configurations.reduce(
+      (bits, { eMode }, place) => (eMode === BigInt(id) ? bits | (1n << BigInt(place)) : bits),
+      0n,
+    );
+    return [
+      [id, { ...mode, ltvBps: data.ltv, thresholdBps: data.threshold, collateral, ltvZero: 0n }] as const,
+    ];
+  });
+  return read.length === eModes.size ? new Map(read) : null;
 }
 
 const dollars = (values: readonly bigint[]): number =>
@@ -169,24 +209,26 @@ const TERMS = new Set(
     .concat("price source", "price oracle"),
 );
 
-/** An LTV bounds only new loans, and no loan rests on a term that was 0. */
+/** An LTV bounds only new loans. An asset that joins an e-mode gets the mode's threshold, which may be lower. */
 function mayEndangerLoans({ what, before, after }: NonNullable<Simulation["changes"]>[number]): boolean {
-  if (!TERMS.has(what) || what === "ltv" || what === "eModeLtvZero") return false;
-  if (before === 0n || before === after) return false;
+  if (!TERMS.has(what) || what === "ltv" || what === "eModeLtvZero" || before === after) return false;
+  if (what === "eModeCollateral" || before === null || after === null) return true;
 
-  return what !== "threshold" || before === null || after === null || after < before;
+  // No loan rests on an asset that had no price.
+  return what === "threshold" ? after < before : before !== 0n;
 }
 
-/** Whether the calls may make loans liquidatable that a node with these pools should have counted, and has not. */
-export function missesEndangeredLoans(
-  { changes = [], unreadLoans = [] }: Simulation,
+/** Those of a node's pools whose loans the calls may make liquidatable, and which it should have counted but has not. */
+export function listUncountedPools(
+  simulation: Simulation | null,
   pools: readonly PoolReader["config"][],
-): boolean {
-  const isUnread = pools.some(
-    ({ pool, protocol }) => PROTOCOLS[protocol].hasAaveBook && unreadLoans.includes(pool),
-  );
+): readonly Hex[] {
+  const { changes = [], unreadLoans = [] } = simulation ?? {};
+  if (!changes.some(mayEndangerLoans)) return [];
 
-  return isUnread && changes.some(mayEndangerLoans);
+  return unreadLoans.filter((unread) =>
+    pools.some(({ pool, protocol }) => pool === unread && PROTOCOLS[protocol].hasAaveBook),
+  );
 }
 
 export async function readLoans(

@@ -2,16 +2,21 @@ import { expect } from "chai";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import {
   deployGovernedChain,
+  notesOf,
   startGovernedCommittee,
 } from "../../../fixtures/committee/aGovernedCommittee.ts";
 import type { GovernedChain, GovernedCommittee } from "../../../fixtures/committee/aGovernedCommittee.ts";
 import { aLendingPool } from "../../pool/aLendingPool.ts";
+import { call } from "../../proposals/aProposal.ts";
 
-/** WETH has an LTV of 80 % and a liquidation threshold of 83 %. None of these makes a loan liquidatable. */
-const TERMS = {
-  "a lower threshold": [80_00, 82_90],
-  "a higher threshold": [80_00, 84_00],
-  "a lower LTV": [78_00, 83_00],
+const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
+
+/** Calls of the configurator, without their first argument, which is WETH. It has an LTV of 80 % and a threshold of 83 %. */
+const CHANGES = {
+  "a lower threshold": [TERMS, 80_00, 82_90, 105_00],
+  "a higher threshold": [TERMS, 80_00, 84_00, 105_00],
+  "a lower LTV": [TERMS, 78_00, 83_00, 105_00],
+  "an e-mode": ["setAssetCollateralInEMode(address,uint8,bool)", 1, true],
 } as const;
 
 describe("Members who score new terms of an Aave pool", function () {
@@ -39,9 +44,8 @@ describe("Members who score new terms of an Aave pool", function () {
     const degraded: string[] = [];
     committee = await startGovernedCommittee(world, [0, 1, 2, 3, 4], () => ({ config: { pools } }));
 
-    for (const [title, [ltv, threshold]] of Object.entries(TERMS)) {
-      const terms = [tokens["WETH"]!, ltv, threshold, 105_00] as const;
-      const data = configurator.interface.encodeFunctionData("configureReserveAsCollateral", terms as never);
+    for (const [title, [signature, ...values]] of Object.entries(CHANGES)) {
+      const data = call(signature, tokens["WETH"], ...values);
       const proposal = await world.dao.propose([{ target, data }], `# Give WETH ${title}`);
       const readScore = async () => (await world.proposalOracle.score(proposal.marketId))[0];
 
@@ -57,7 +61,10 @@ describe("Members who score new terms of an Aave pool", function () {
     expect(await listDegraded(0)).to.deep.equal([]);
   });
 
-  it("flag the score of a lower threshold, and no other, where they miss loans", async () => {
-    expect(await listDegraded(afterLoans)).to.deep.equal(["a lower threshold"]);
+  it("flag only what may make a loan liquidatable where they miss loans, and say why", async () => {
+    expect(await listDegraded(afterLoans)).to.deep.equal(["a lower threshold", "an e-mode"]);
+
+    const sentences = notesOf(committee.nodes.get(0)!).flatMap((note) => note.sentences);
+    expect(sentences.join()).to.match(/fixes no class, because not all loans of 0x\w+ could be valued/);
   });
 });
