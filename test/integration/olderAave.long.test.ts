@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import { dataSlice, id } from "ethers";
+import { ZeroAddress, dataSlice, id } from "ethers";
 import { network } from "hardhat";
 import { rmSync } from "node:fs";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { surveyAave } from "../../committee/pool/aave/loans.ts";
 import { createBookReader } from "../../committee/pool/bookkeeper.ts";
+import { listUncountedPools } from "../../committee/proposals/simulation/loans.ts";
 import { readChain } from "../../scripts/assess/chain/read.ts";
 import { savePrices } from "../../scripts/assess/files.ts";
 import { examplePrices } from "../../scripts/assess/prices.ts";
@@ -12,6 +13,7 @@ import { NEVER, aBorrowerStore } from "../committee/pool/aLendingPool.ts";
 import { call } from "../committee/proposals/aProposal.ts";
 import { simulated } from "../committee/proposals/chain/aSimulatedMarket.ts";
 import { FILE, aTrial } from "../fixtures/aTrial.ts";
+import { aConfig } from "../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../fixtures/committee/hardhatEndpoint.ts";
 import { deployAaveV30 } from "../fixtures/deployAaveV30.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
@@ -21,6 +23,7 @@ import { aFolder, assessOne, listenToErrors, optionsOf } from "../scripts/assess
 
 const IMPLEMENTATION = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc";
 const TERMS = "configureReserveAsCollateral(address,uint256,uint256,uint256)";
+const MODE = "setEModeCategory(uint8,uint16,uint16,uint16,address,string)";
 const MONTH = 30 * 86_400;
 
 const connection = await network.create();
@@ -61,8 +64,10 @@ describe("An Aave pool before v3.6", () => {
   after(() => endpoint.close());
 
   describe("in a proposal", () => {
-    /** What becomes of the loans if the thresholds of WETH and wstETH fall to 70 %. */
-    async function simulateCuts({ pool, provider, reserves }: Awaited<ReturnType<typeof deployAaveV30>>) {
+    type Aave = Awaited<ReturnType<typeof deployAaveV30>>;
+
+    /** What is said of these calls of the configurator. */
+    async function simulate({ pool, provider }: Aave, ...calls: readonly string[]) {
       const address = lowerHex(await pool.getAddress());
       const configurator = (await provider.getFunction("getPoolConfigurator")()) as string;
       const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
@@ -79,27 +84,52 @@ describe("An Aave pool before v3.6", () => {
       });
       const book = () => reader.read(block, { reader: rpc, multicall, blockHash: block.hash, signal: NEVER });
 
-      const cuts = [reserves.WETH, reserves.wstETH].map(
-        ({ token }) => [configurator, call(TERMS, token.target, 65_00, 70_00, 105_00)] as const,
+      const actions = calls.map((data) => [configurator, data] as const);
+      const told = await simulated(connection, actions, { book });
+      const uncounted = listUncountedPools(
+        told.simulation,
+        aConfig({ pools: [{ pool: address, assets: {} }] }).pools,
       );
-      return (await simulated(connection, cuts, { book })).simulation;
+
+      return { ...told, loans: told.simulation.loans?.[0], isFlagged: uncounted.length > 0 };
     }
+
+    const setMode = (threshold: number, priceSource: unknown = ZeroAddress): string =>
+      call(MODE, 1, threshold - 1_00, threshold, 101_00, priceSource, "Ether");
 
     it("counts the loans that become liquidatable, and spares the one whose eMode keeps its threshold", async () => {
       const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
-      const { loans, unreadLoans } = await simulateCuts(aave);
+      const { WETH, wstETH } = aave.reserves;
+      const cuts = [WETH, wstETH].map(({ token }) => call(TERMS, token.target, 65_00, 70_00, 105_00));
+      const { loans, isFlagged } = await simulate(aave, ...cuts);
 
-      expect(unreadLoans).to.equal(undefined);
-      expect(loans?.[0]).to.include({ loans: 3, dueLoans: 1 });
-      expect(loans?.[0]?.dueUsd).to.be.closeTo(15_000, 100);
+      expect(isFlagged).to.equal(false);
+      expect(loans).to.include({ loans: 3, dueLoans: 1 });
+      expect(loans?.dueUsd).to.be.closeTo(15_000, 100);
     });
 
-    it("does not count them where an eMode has its own price source", async () => {
+    it("is Strict if it cuts an eMode too deep, or takes a loan's collateral out of it, and Low for a small cut", async () => {
       const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
-      await aave.configure("setEModeCategory", 1, 90_00, 93_00, 101_00, aave.reserves.WETH.token, "Ether");
-      const { loans, unreadLoans } = await simulateCuts(aave);
+      const removal = call("setAssetEModeCategory(address,uint8)", aave.reserves.wstETH.token.target, 0);
 
-      expect([loans, unreadLoans?.length]).to.deep.equal([undefined, 1]);
+      for (const data of [setMode(84_00), removal]) {
+        const told = await simulate(aave, data);
+        expect([told.class, told.loans?.dueLoans]).to.deep.equal(["Strict", 1]);
+      }
+
+      const small = await simulate(aave, setMode(92_00));
+      expect([small.class, small.loans?.dueLoans, small.unchecked]).to.deep.equal(["Low", 0, []]);
+    });
+
+    it("is flagged if it gives an eMode a price source, by which no loan can be valued", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const { loans, isFlagged, does } = await simulate(
+        aave,
+        setMode(93_00, aave.reserves.WETH.token.target),
+      );
+
+      expect([loans, isFlagged]).to.deep.equal([undefined, true]);
+      expect(does[0]).to.contain("take the price of eMode 1 from");
     });
   });
 

@@ -108,6 +108,41 @@ async function readTerms(
     probe(provider.getACLManager(), address, null, { admin: itself }),
     ...assets.flatMap(ofAsset),
     ...EMODES.filter((id) => modes.some((side) => side[id - 1]?.threshold)).flatMap(ofEMode),
+    ...(modes[0][0] === null ? await probeOlderEModes(poolAddress, configurator, assets, sides) : []),
   ];
   return { pool: poolAddress, probes, parts: [address, poolAddress, configurator, oracle, acl] };
+}
+
+/** Before v3.2, an e-mode may have a price source of its own, and each reserve names its one mode. */
+async function probeOlderEModes(
+  address: Hex,
+  configurator: Hex,
+  assets: readonly Hex[],
+  sides: Sides,
+): Promise<Probe[]> {
+  const pool = poolAbi.at(address);
+  const modes = await bothAnswersOf(EMODES.map(pool.getEModeCategoryData), sides);
+  const ids = EMODES.filter((id) => modes.some((side) => side[id - 1]?.threshold));
+
+  const terms = ids.map((id) =>
+    probe(pool.getEModeCategoryData(id), configurator, `eMode ${id}`, {
+      ltv: (mode) => mode.ltv,
+      threshold: (mode) => mode.threshold,
+      bonus: (mode) => mode.bonus,
+      "price source": (mode) => mode.priceSource,
+    }),
+  );
+
+  const members = assets.map((asset) => {
+    const view = pool.getConfiguration(asset);
+    const fields = ids.flatMap((id) => {
+      const isIn = (packed: bigint): boolean => decodeConfiguration(packed).eMode === BigInt(id);
+
+      return probe(view, configurator, `${asset} in eMode ${id}`, { eModeCollateral: isIn }).fields;
+    });
+
+    return { ...view, fields };
+  });
+
+  return [...terms, ...members];
 }

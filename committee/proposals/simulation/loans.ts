@@ -4,6 +4,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { withTimeout } from "../../lib/signals.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
+import type { Configuration } from "../../pool/aave/abi.ts";
 import { accountData, collateralValue, isDue, totalDebtUsd } from "../../pool/aave/accounts.ts";
 import type { AaveBook, AavePool, Account, EMode, Reserve } from "../../pool/aave/accounts.ts";
 import type { PoolReader } from "../../pool/pools.ts";
@@ -132,13 +133,17 @@ async function readRules(address: Hex, { pool: rules }: AaveBook, ask: Ask): Pro
     const { ltv = 0n, threshold = 0n } = configurations[i] ?? {};
     return { ...reserve, price: ofAssets[2 * i + 1] ?? 0n, ltvBps: ltv, thresholdBps: threshold };
   });
-  const eModes =
-    (await readEModes(address, rules, ask)) ?? (await readOlderEModes(address, rules, configurations, ask));
+  const eModes = await readEModes(address, rules.eModes, configurations, ask);
 
   return eModes && { reserves, eModes };
 }
 
-async function readEModes(address: Hex, { eModes }: AavePool, ask: Ask): Promise<Rules["eModes"] | null> {
+async function readEModes(
+  address: Hex,
+  eModes: AavePool["eModes"],
+  configurations: readonly Configuration[],
+  ask: Ask,
+): Promise<Rules["eModes"] | null> {
   const pool = poolAbi.at(address);
   const ids = [...eModes.keys()];
   const terms = await answersOf(
@@ -149,6 +154,9 @@ async function readEModes(address: Hex, { eModes }: AavePool, ask: Ask): Promise
     ids.flatMap((id) => [pool.getEModeCategoryCollateralBitmap(id), pool.getEModeCategoryLtvzeroBitmap(id)]),
     ask,
   );
+  if ([...terms, ...bitmaps].every((answer) => answer === null))
+    return readOlderEModes(address, eModes, configurations, ask);
+
   // Pools before v3.6 lack the last bitmap.
   if (ids.some((_, i) => terms[i] == null || bitmaps[2 * i] == null)) return null;
 
@@ -163,8 +171,8 @@ async function readEModes(address: Hex, { eModes }: AavePool, ask: Ask): Promise
 /** Before v3.2, each reserve names its one e-mode. Null also for a mode with a price source of its own. */
 async function readOlderEModes(
   address: Hex,
-  { eModes }: AavePool,
-  configurations: readonly { readonly eMode: bigint }[],
+  eModes: AavePool["eModes"],
+  configurations: readonly Configuration[],
   ask: Ask,
 ): Promise<Rules["eModes"] | null> {
   const all = await answersOf(
@@ -210,12 +218,18 @@ const TERMS = new Set(
 );
 
 /** An LTV bounds only new loans. An asset that joins an e-mode gets the mode's threshold, which may be lower. */
-function mayEndangerLoans({ what, before, after }: NonNullable<Simulation["changes"]>[number]): boolean {
+function mayEndangerLoans({
+  what,
+  subject,
+  before,
+  after,
+}: NonNullable<Simulation["changes"]>[number]): boolean {
   if (!TERMS.has(what) || what === "ltv" || what === "eModeLtvZero" || before === after) return false;
-  if (what === "eModeCollateral" || before === null || after === null) return true;
+  if (before === null || after === null) return true;
+  if (what === "threshold") return after < before;
 
   // No loan rests on an asset that had no price.
-  return what === "threshold" ? after < before : before !== 0n;
+  return before !== 0n || subject?.includes("eMode") === true;
 }
 
 /** Those of a node's pools whose loans the calls may make liquidatable, and which it should have counted but has not. */
