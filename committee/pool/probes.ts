@@ -66,6 +66,14 @@ export const probe = <Answer>(
   })),
 });
 
+/** A change that every proposal seems to make, because nobody can tell what it does to this mode. */
+export const describeUnreadEMode = (target: Hex, id: number | bigint): Field => ({
+  target,
+  what: "eModeUnread",
+  subject: `eMode ${id}`,
+  read: (_, side) => (side === "after" ? 1n : 0n),
+});
+
 export const itself = (answer: Figure): Figure => answer;
 
 /** A share with 18 decimals, in bps. */

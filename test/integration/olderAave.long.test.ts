@@ -12,6 +12,7 @@ import { examplePrices } from "../../scripts/assess/prices.ts";
 import { NEVER, aBorrowerStore } from "../committee/pool/aLendingPool.ts";
 import { call } from "../committee/proposals/aProposal.ts";
 import { simulated } from "../committee/proposals/chain/aSimulatedMarket.ts";
+import type { Call } from "../committee/proposals/chain/aSimulatedMarket.ts";
 import { FILE, aTrial } from "../fixtures/aTrial.ts";
 import { aConfig } from "../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../fixtures/committee/hardhatEndpoint.ts";
@@ -66,8 +67,8 @@ describe("An Aave pool before v3.6", () => {
   describe("in a proposal", () => {
     type Aave = Awaited<ReturnType<typeof deployAaveV30>>;
 
-    /** What is said of these calls of the configurator. */
-    async function simulate({ pool, provider }: Aave, ...calls: readonly string[]) {
+    /** What is said of these calls. One without a target goes to the configurator. */
+    async function simulate({ pool, provider }: Aave, ...calls: readonly (string | Call)[]) {
       const address = lowerHex(await pool.getAddress());
       const configurator = (await provider.getFunction("getPoolConfigurator")()) as string;
       const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
@@ -84,7 +85,7 @@ describe("An Aave pool before v3.6", () => {
       });
       const book = () => reader.read(block, { reader: rpc, multicall, blockHash: block.hash, signal: NEVER });
 
-      const actions = calls.map((data) => [configurator, data] as const);
+      const actions = calls.map((one): Call => (typeof one === "string" ? [configurator, one] : one));
       const told = await simulated(connection, actions, { book });
       const uncounted = listUncountedPools(
         told.simulation,
@@ -130,6 +131,26 @@ describe("An Aave pool before v3.6", () => {
 
       expect([loans, isFlagged]).to.deep.equal([undefined, true]);
       expect(does[0]).to.contain("take the price of eMode 1 from");
+    });
+
+    it("is flagged if it replaces the feed behind an eMode's price source, which is no reserve", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const key = `0x${"e7".repeat(20)}`;
+      const oracle = (await aave.provider.getFunction("getPriceOracle")()) as string;
+      const feeding = call("setAssetSources(address[],address[])", [key], [aave.reserves.USDC.feed.target]);
+      await aave.configure("setEModeCategory", 1, 90_00, 93_00, 101_00, key, "Ether");
+
+      expect((await simulate(aave, [oracle, feeding])).isFlagged).to.equal(true);
+    });
+
+    it("is Strict where an eMode's label is too long for its terms to be read", async () => {
+      const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const terms = [101_00, ZeroAddress, "x".repeat(4_400)];
+      await aave.configure("setEModeCategory", 1, 90_00, 93_00, ...terms);
+      const told = await simulate(aave, call(MODE, 1, 83_00, 84_00, ...terms));
+
+      expect(told.class).to.equal("Strict");
+      expect(told.does).to.include("May change eMode 1, whose terms cannot be read.");
     });
   });
 

@@ -1,5 +1,13 @@
 import type { Hex } from "../../lib/hex.ts";
-import { answersOf, bothAnswersOf, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
+import {
+  answersOf,
+  bothAnswersOf,
+  describeUnreadEMode,
+  itself,
+  MOST_POOLS,
+  probe,
+  withMuchGas,
+} from "../probes.ts";
 import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
 import { somebody } from "../protocol.ts";
 import {
@@ -108,21 +116,38 @@ async function readTerms(
     probe(provider.getACLManager(), address, null, { admin: itself }),
     ...assets.flatMap(ofAsset),
     ...EMODES.filter((id) => modes.some((side) => side[id - 1]?.threshold)).flatMap(ofEMode),
-    ...(modes[0][0] === null ? await probeOlderEModes(poolAddress, configurator, assets, sides) : []),
+    ...(modes[0][0] === null
+      ? await probeOlderEModes({ pool: poolAddress, configurator, oracle }, assets, sides)
+      : []),
   ];
   return { pool: poolAddress, probes, parts: [address, poolAddress, configurator, oracle, acl] };
 }
 
 /** Before v3.2, an e-mode may have a price source of its own, and each reserve names its one mode. */
 async function probeOlderEModes(
-  address: Hex,
-  configurator: Hex,
+  { pool: address, configurator, oracle }: Readonly<Record<"pool" | "configurator" | "oracle", Hex>>,
   assets: readonly Hex[],
   sides: Sides,
 ): Promise<Probe[]> {
   const pool = poolAbi.at(address);
   const modes = await bothAnswersOf(EMODES.map(pool.getEModeCategoryData), sides);
   const ids = EMODES.filter((id) => modes.some((side) => side[id - 1]?.threshold));
+  if (modes.flat().every((mode) => mode === null)) return [];
+
+  // An unused id answers with zeros, so a mode without an answer exists, for example with too long a label.
+  const unread = EMODES.filter((id) => modes.some((side) => side[id - 1] === null)).map((id) => ({
+    ...pool.getEModeCategoryData(id),
+    fields: [describeUnreadEMode(configurator, id)],
+  }));
+
+  // A mode's source is a key in the oracle, and need not be a reserve.
+  const prices = ids.flatMap((id) => {
+    const source = somebody(modes[0][id - 1]?.priceSource ?? null);
+    if (!source) return [];
+
+    const view = priceOracleAbi.at(oracle).getSourceOfAsset(source);
+    return probe(view, oracle, `eMode ${id}`, { "price source": itself });
+  });
 
   const terms = ids.map((id) =>
     probe(pool.getEModeCategoryData(id), configurator, `eMode ${id}`, {
@@ -144,5 +169,5 @@ async function probeOlderEModes(
     return { ...view, fields };
   });
 
-  return [...terms, ...members];
+  return [...unread, ...prices, ...terms, ...members];
 }

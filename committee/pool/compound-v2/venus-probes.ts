@@ -1,6 +1,14 @@
 // What a simulation reads of Venus. Its collateral factor is only an LTV, and it pauses each action in each market.
 import type { Hex } from "../../lib/hex.ts";
-import { answersOf, bothAnswersOf, inBps, itself, probe, withMuchGas } from "../probes.ts";
+import {
+  describeUnreadEMode,
+  answersOf,
+  bothAnswersOf,
+  inBps,
+  itself,
+  probe,
+  withMuchGas,
+} from "../probes.ts";
 import type { Ask, Probe, Sides } from "../probes.ts";
 import { ACTION, thresholdAbi, venusAbi } from "./abi.ts";
 
@@ -97,10 +105,8 @@ async function probeEMode(
   const after = sides.reverts === null ? await readEffectiveTerms(pool, markets, eMode, sides.after) : before;
 
   const subject = `eMode ${eMode}`;
-  if (before === null || after === null) {
-    const read = (_: unknown, side?: "before" | "after"): bigint => (side === "after" ? 1n : 0n);
-    return [{ ...askSwitches(pool, eMode), fields: [{ target: pool, what: "eModeUnread", subject, read }] }];
-  }
+  if (before === null || after === null)
+    return [{ ...askSwitches(pool, eMode), fields: [describeUnreadEMode(pool, eMode)] }];
 
   const ofMarkets = markets.flatMap((market, place) => {
     const both = { before: before[place], after: after[place] };
