@@ -86,7 +86,7 @@ describe("An Aave pool before v3.6", () => {
       const book = () => reader.read(block, { reader: rpc, multicall, blockHash: block.hash, signal: NEVER });
 
       const actions = calls.map((one): Call => (typeof one === "string" ? [configurator, one] : one));
-      const told = await simulated(connection, actions, { book });
+      const told = await simulated(connection, actions, { book, estate: [configurator] });
       const uncounted = listUncountedPools(
         told.simulation,
         aConfig({ pools: [{ pool: address, assets: {} }] }).pools,
@@ -133,14 +133,26 @@ describe("An Aave pool before v3.6", () => {
       expect(does[0]).to.contain("take the price of eMode 1 from");
     });
 
-    it("is flagged if it replaces the feed behind an eMode's price source, which is no reserve", async () => {
+    it("is flagged if it replaces or moves the feed behind an eMode's price source, which is no reserve", async () => {
       const { aave } = await networkHelpers.loadFixture(aPoolWithLoans);
+      const owner = await ethers.provider.getSigner();
       const key = `0x${"e7".repeat(20)}`;
       const oracle = (await aave.provider.getFunction("getPriceOracle")()) as string;
-      const feeding = call("setAssetSources(address[],address[])", [key], [aave.reserves.USDC.feed.target]);
+      const setFeed = (feed: unknown): string => call("setAssetSources(address[],address[])", [key], [feed]);
+
+      const now = await networkHelpers.time.latest();
+      const feed = await ethers.deployContract("ReplayFeed", ["Ether", 8, owner]);
+      await feed.push([200_00000000n], [now]);
+      await owner.sendTransaction({ to: oracle, data: setFeed(feed.target) });
       await aave.configure("setEModeCategory", 1, 90_00, 93_00, 101_00, key, "Ether");
 
-      expect((await simulate(aave, [oracle, feeding])).isFlagged).to.equal(true);
+      const replacing = await simulate(aave, [oracle, setFeed(aave.reserves.WETH.feed.target)]);
+      expect(replacing.isFlagged).to.equal(true);
+
+      const push = feed.interface.encodeFunctionData("push", [[260_00000000n], [now + 1]]);
+      const moving = await simulate(aave, [await feed.getAddress(), push]);
+      expect(moving.isFlagged).to.equal(true);
+      expect(moving.does.join()).to.contain("the price of eMode 1 from 200 to 260");
     });
 
     it("is Strict where an eMode's label is too long for its terms to be read", async () => {

@@ -40,6 +40,9 @@ const CONFIGURED = Object.fromEntries(
     .map((name) => [name, (packed: bigint) => decodeConfiguration(packed)[name]]),
 );
 
+/** Watches a key of the oracle by which loans are valued: its feed, and its price. */
+type PriceProber = (key: Hex, subject: string) => Probe[];
+
 /** A pool by its addresses provider. Null if that is none, or claims contracts that do not belong to it. */
 async function readTerms(
   address: Hex,
@@ -67,13 +70,16 @@ async function readTerms(
   );
   // An oracle that is replaced is an effect itself; a price is that of the one that stays.
   const keepsOracle = (somebody(next[2] ?? null) ?? oracle) === oracle;
+  const probePrice: PriceProber = (key, subject) => [
+    probe(prices.getSourceOfAsset(key), oracle, subject, { "price source": itself }),
+    ...(keepsOracle
+      ? [probe(withMuchGas(prices.getAssetPrice(key)), oracle, subject, { price: itself })]
+      : []),
+  ];
   const ofAsset = (asset: Hex): Probe[] => [
     probe(pool.getConfiguration(asset), configurator, asset, CONFIGURED),
     probe(configuratorAbi.at(configurator).getPendingLtv(asset), configurator, asset, { parkedLtv: itself }),
-    probe(prices.getSourceOfAsset(asset), oracle, asset, { "price source": itself }),
-    ...(keepsOracle
-      ? [probe(withMuchGas(prices.getAssetPrice(asset)), oracle, asset, { price: itself })]
-      : []),
+    ...probePrice(asset, asset),
     ...(strategy
       ? [
           probe(strategyAbi.at(strategy).getInterestRateDataBps(asset), configurator, asset, {
@@ -117,7 +123,7 @@ async function readTerms(
     ...assets.flatMap(ofAsset),
     ...EMODES.filter((id) => modes.some((side) => side[id - 1]?.threshold)).flatMap(ofEMode),
     ...(modes[0][0] === null
-      ? await probeOlderEModes({ pool: poolAddress, configurator, oracle }, assets, sides)
+      ? await probeOlderEModes(poolAddress, configurator, assets, probePrice, sides)
       : []),
   ];
   return { pool: poolAddress, probes, parts: [address, poolAddress, configurator, oracle, acl] };
@@ -125,8 +131,10 @@ async function readTerms(
 
 /** Before v3.2, an e-mode may have a price source of its own, and each reserve names its one mode. */
 async function probeOlderEModes(
-  { pool: address, configurator, oracle }: Readonly<Record<"pool" | "configurator" | "oracle", Hex>>,
+  address: Hex,
+  configurator: Hex,
   assets: readonly Hex[],
+  probePrice: PriceProber,
   sides: Sides,
 ): Promise<Probe[]> {
   const pool = poolAbi.at(address);
@@ -143,10 +151,8 @@ async function probeOlderEModes(
   // A mode's source is a key in the oracle, and need not be a reserve.
   const prices = ids.flatMap((id) => {
     const source = somebody(modes[0][id - 1]?.priceSource ?? null);
-    if (!source) return [];
 
-    const view = priceOracleAbi.at(oracle).getSourceOfAsset(source);
-    return probe(view, oracle, `eMode ${id}`, { "price source": itself });
+    return source ? probePrice(source, `eMode ${id}`) : [];
   });
 
   const terms = ids.map((id) =>
