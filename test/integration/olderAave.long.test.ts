@@ -65,10 +65,10 @@ describe("An Aave pool before v3.6", () => {
   after(() => endpoint.close());
 
   describe("in a proposal", () => {
-    type Aave = Awaited<ReturnType<typeof deployAaveV30>>;
+    type Aave = Awaited<ReturnType<typeof deployAaveV30>> & { readonly estate?: readonly string[] };
 
     /** What is said of these calls. One without a target goes to the configurator. */
-    async function simulate({ pool, provider }: Aave, ...calls: readonly (string | Call)[]) {
+    async function simulate({ pool, provider, estate = [] }: Aave, ...calls: readonly (string | Call)[]) {
       const address = lowerHex(await pool.getAddress());
       const configurator = (await provider.getFunction("getPoolConfigurator")()) as string;
       const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
@@ -86,7 +86,7 @@ describe("An Aave pool before v3.6", () => {
       const book = () => reader.read(block, { reader: rpc, multicall, blockHash: block.hash, signal: NEVER });
 
       const actions = calls.map((one): Call => (typeof one === "string" ? [configurator, one] : one));
-      const told = await simulated(connection, actions, { book, estate: [configurator] });
+      const told = await simulated(connection, actions, { book, estate });
       const uncounted = listUncountedPools(
         told.simulation,
         aConfig({ pools: [{ pool: address, assets: {} }] }).pools,
@@ -150,7 +150,8 @@ describe("An Aave pool before v3.6", () => {
       expect(replacing.isFlagged).to.equal(true);
 
       const push = feed.interface.encodeFunctionData("push", [[260_00000000n], [now + 1]]);
-      const moving = await simulate(aave, [await feed.getAddress(), push]);
+      const estate = [await aave.pool.getAddress()];
+      const moving = await simulate({ ...aave, estate }, [await feed.getAddress(), push]);
       expect(moving.isFlagged).to.equal(true);
       expect(moving.does.join()).to.contain("the price of eMode 1 from 200 to 260");
     });

@@ -36,6 +36,17 @@ describe("Members who score new terms of an Aave pool", function () {
 
   afterEach(() => committee.close());
 
+  /** Proposes one call, and says whether the committee flags its score. */
+  async function isDegraded(title: string, target: string, data: string): Promise<boolean> {
+    const proposal = await world.dao.propose([{ target, data }], `# ${title}`);
+    const readScore = async () => (await world.proposalOracle.score(proposal.marketId))[0];
+
+    const round = await world.beginVote(proposal);
+    await eventually("the proposal is scored", async () => (await readScore()).round === round);
+
+    return (await readScore()).degraded;
+  }
+
   /** The proposals whose scores are flagged, if the members search for borrowers from this block on. */
   async function listDegraded(fromBlock: number): Promise<string[]> {
     const { pool, configurator, tokens } = lending.aave;
@@ -46,12 +57,7 @@ describe("Members who score new terms of an Aave pool", function () {
 
     for (const [title, [signature, ...values]] of Object.entries(CHANGES)) {
       const data = call(signature, tokens["WETH"], ...values);
-      const proposal = await world.dao.propose([{ target, data }], `# Give WETH ${title}`);
-      const readScore = async () => (await world.proposalOracle.score(proposal.marketId))[0];
-
-      const round = await world.beginVote(proposal);
-      await eventually("the proposal is scored", async () => (await readScore()).round === round);
-      if ((await readScore()).degraded) degraded.push(title);
+      if (await isDegraded(`Give WETH ${title}`, target, data)) degraded.push(title);
     }
 
     return degraded;
@@ -66,5 +72,30 @@ describe("Members who score new terms of an Aave pool", function () {
 
     const sentences = notesOf(committee.nodes.get(0)!).flatMap((note) => note.sentences);
     expect(sentences.join()).to.match(/fixes no class, because not all loans of 0x\w+ could be valued/);
+  });
+
+  it("flag a call to a feed alone, if its pool is listed as established", async () => {
+    const { ethers, networkHelpers } = lending.connection;
+    const { pool, oracle, tokens } = lending.aave;
+    const timelock = await world.dao.timelock.getAddress();
+    const now = await networkHelpers.time.latest();
+
+    const feed = await ethers.deployContract("ReplayFeed", ["Ether", 8, timelock]);
+    await networkHelpers.setBalance(timelock, 10n ** 18n);
+    await feed.connect(await ethers.getImpersonatedSigner(timelock)).push([200_00000000n], [now]);
+    await oracle.setAssetSources([tokens["WETH"]!], [feed]);
+
+    const governors = (world.proposals["governors"] as object[]).map((governor) => ({
+      ...governor,
+      established: [pool.target],
+    }));
+    const config = {
+      pools: [{ pool: pool.target, assets: {}, fromBlock: afterLoans }],
+      proposals: { ...world.proposals, governors },
+    };
+    committee = await startGovernedCommittee(world, [0, 1, 2, 3, 4], () => ({ config }));
+
+    const halving = feed.interface.encodeFunctionData("push", [[100_00000000n], [now + 1]]);
+    expect(await isDegraded("Halve the price of WETH", await feed.getAddress(), halving)).to.equal(true);
   });
 });
