@@ -45,7 +45,7 @@ export class ProposalWatch implements NodeJob {
     this.#node = node;
 
     const tools: Tools = proposalSources ?? {
-      simulate: createSimulator(log, member?.readBook),
+      simulate: createSimulator(log, member?.readBook, config.pools),
       published: sourcify === undefined ? undefined : createPublished(sourcify, config.chain.chainId),
     };
 

@@ -44,7 +44,7 @@ export type FindTerms = (
 ) => Promise<readonly PoolTerms[]>;
 
 /** Pools of each protocol that one proposal's simulation looks at. */
-export const MOST_POOLS = 6;
+export const MOST_POOLS = 12;
 
 type Figure = bigint | boolean | Hex;
 
@@ -66,13 +66,32 @@ export const probe = <Answer>(
   })),
 });
 
-/** A change that every proposal seems to make, because nobody can tell what it does to this mode. */
-export const describeUnreadEMode = (target: Hex, id: number | bigint): Field => ({
+/** A change that every proposal seems to make, because nobody can tell what it does to the subject. */
+const describeUnread = (target: Hex, what: string, subject: string): Field => ({
   target,
-  what: "eModeUnread",
-  subject: `eMode ${id}`,
+  what,
+  subject,
   read: (_, side) => (side === "after" ? 1n : 0n),
 });
+
+export const describeUnreadEMode = (target: Hex, id: number | bigint): Field =>
+  describeUnread(target, "eModeUnread", `eMode ${id}`);
+
+/** Reads the pools of one protocol. A pool beyond the limit counts as changed, so that decoys hide nothing. */
+export async function readPools(
+  pools: readonly Hex[],
+  read: (pool: Hex) => Promise<PoolTerms | null>,
+): Promise<PoolTerms[]> {
+  const found = await Promise.all(pools.slice(0, MOST_POOLS).map(read));
+
+  const unread = pools.slice(MOST_POOLS).map((pool): PoolTerms => {
+    const fields = [describeUnread(pool, "poolUnread", pool)];
+
+    return { pool, probes: [{ target: pool, data: "0x", fields }], parts: [] };
+  });
+
+  return [...found.filter((terms) => terms !== null), ...unread];
+}
 
 export const itself = (answer: Figure): Figure => answer;
 

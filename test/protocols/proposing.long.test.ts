@@ -8,6 +8,7 @@ import type { Term } from "../../committee/pool/changes.ts";
 import { PROTOCOLS, PROTOCOL_NAMES } from "../../committee/pool/protocols.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
 import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimelineReader.ts";
+import { simulated } from "../committee/proposals/chain/aSimulatedMarket.ts";
 import { VAULT_TIMELOCK } from "../fixtures/adapters/deployMetaMorpho.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { aReviewer } from "../scripts/proposals/aReviewer.ts";
@@ -71,6 +72,23 @@ async function pauseComet({ pool }: GuardedPool, ...flags: readonly boolean[]): 
   await market.getFunction("pause")(...flags);
 }
 
+/** The transactions that halve the first collateral's price, which are then taken back. */
+async function recordHalving({ connection, pool }: GuardedPool) {
+  const { provider } = connection.ethers;
+  const [collateral] = pool.collaterals;
+  const snapshot = await connection.networkHelpers.takeSnapshot();
+  const start = await provider.getBlockNumber();
+
+  await collateral.setPrice(collateral.usd / 2);
+
+  const transactions = [];
+  for (let block = await provider.getBlockNumber(); block > start; --block)
+    transactions.unshift(...(await provider.getBlock(block, true))!.prefetchedTransactions);
+
+  await snapshot.restore();
+  return transactions;
+}
+
 describeRows("A proposal's lines work on every protocol", (openRow, name) => {
   // It has no settings that a line could know.
   if (name === "basic") return;
@@ -132,6 +150,20 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
 
       const raise = writeTerm(place.asset, terms.at(-1)!, String((threshold ?? ltv!) / 100 + 1));
       expect(await readCautions([raise])).to.equal("");
+    });
+
+  // The prices of Morpho's markets are not read.
+  if (!isVault)
+    it("is Strict if it halves a price by a call to a feed alone, once node.json lists the pool", async () => {
+      const guarded = await openRow();
+      const transactions = await recordHalving(guarded);
+      const calls = transactions.map(({ to, data }) => [to!, data] as const);
+
+      const setting = { executor: transactions[0]!.from, pools: [guarded.pool.address] };
+      const told = await simulated(guarded.connection, calls, setting);
+
+      expect(told.class).to.equal("Strict");
+      expect(told.does.join()).to.contain("is valued anew");
     });
 
   it('gets every setting back with "Propose to reopen"', async () => {

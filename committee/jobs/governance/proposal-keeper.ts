@@ -251,7 +251,7 @@ export function assembleProposals(deps: MemberDeps, channels: Channels): Proposa
       config: governor,
       log: new NodeLog(deps, governor, searches.signal),
     })),
-    simulate: createSimulator(log, createBookReader(deps.contexts.pools)),
+    simulate: createSimulator(log, createBookReader(deps.contexts.pools), config.pools),
     published:
       proposals.sourcify === undefined
         ? undefined

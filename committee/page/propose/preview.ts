@@ -189,7 +189,7 @@ async function previewForm(
   const sourcify = deps.config.proposals?.sourcify;
   const tools = {
     // A simulator remembers failures, and every draft has the same id.
-    simulate: createSimulator(silentLogger, deps.readBook),
+    simulate: createSimulator(silentLogger, deps.readBook, deps.config.pools),
     published: sourcify === undefined ? undefined : createPublished(sourcify, deps.config.chain.chainId),
   };
   const proposer = form.account === undefined ? undefined : lowerHex(form.account);

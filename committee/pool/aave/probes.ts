@@ -4,8 +4,8 @@ import {
   bothAnswersOf,
   describeUnreadEMode,
   itself,
-  MOST_POOLS,
   probe,
+  readPools,
   withMuchGas,
 } from "../probes.ts";
 import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
@@ -29,8 +29,7 @@ export const findAaveTerms: FindTerms = async (contracts, sides, codeOf) => {
   ]);
   const answers = (await answersOf(views, sides.before)).map(somebody);
   const providers = new Set(contracts.flatMap((one, i) => answers[2 * i] ?? (answers[2 * i + 1] ? one : [])));
-  const found = [...providers].slice(0, MOST_POOLS).map((provider) => readTerms(provider, sides, codeOf));
-  return (await Promise.all(found)).filter((terms) => terms !== null);
+  return readPools([...providers], (provider) => readTerms(provider, sides, codeOf));
 };
 
 /** Every field of a reserve's configuration that can change, but for the eMode, which only pools before v3.2 keep there. */

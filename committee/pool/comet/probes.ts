@@ -1,7 +1,7 @@
 import type { View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { answersOf, bothAnswersOf, inBps, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
-import type { FindTerms, PoolTerms, Sides } from "../probes.ts";
+import { answersOf, bothAnswersOf, inBps, itself, probe, readPools, withMuchGas } from "../probes.ts";
+import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
 import { cometAbi, settingsAbi } from "./abi.ts";
 
 const MOST_COLLATERALS = 24;
@@ -11,8 +11,8 @@ export const findCometTerms: FindTerms = async (contracts, sides) => {
     contracts.map((one) => cometAbi.at(one).numAssets()),
     sides.before,
   );
-  const pools = contracts.filter((_, i) => counts[i] !== null).slice(0, MOST_POOLS);
-  return Promise.all(pools.map((pool) => readTerms(pool, sides)));
+  const pools = contracts.filter((_, i) => counts[i] !== null);
+  return readPools(pools, (pool) => readTerms(pool, sides));
 };
 
 /** A Comet rounds yearly rates down to a second. */
@@ -23,7 +23,8 @@ async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
   const comet = { ...cometAbi.at(pool), ...settingsAbi.at(pool) };
   const places = Array.from({ length: MOST_COLLATERALS }, (_, i) => comet.getAssetInfo(i));
   // A rebuild may add, drop and reorder collaterals.
-  const assets = new Set((await bothAnswersOf(places, sides)).flat().flatMap((info) => info?.asset ?? []));
+  const [old, next] = await bothAnswersOf(places, sides);
+  const assets = new Set([...old, ...next].flatMap((info) => info?.asset ?? []));
   const ofAssets = [...assets].map((asset) =>
     probe(withMuchGas(comet.getAssetInfoByAddress(asset)), pool, asset, {
       "price source": (info) => info.priceFeed,
@@ -40,6 +41,11 @@ async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
   ) => probe(view, pool, null, { [what]: read });
   const probes = [
     ...ofAssets,
+    ...(await probePrices(
+      pool,
+      old.filter((info) => info !== null),
+      sides,
+    )),
     setting("price source", comet.baseTokenPriceFeed(), itself),
     setting("extension", comet.extensionDelegate(), itself),
     setting("supplyKink", comet.supplyKink(), inBps),
@@ -63,4 +69,19 @@ async function readTerms(pool: Hex, sides: Sides): Promise<PoolTerms> {
     setting("salesStopped", comet.isBuyPaused(), itself),
   ];
   return { pool, probes, parts: [] };
+}
+
+/** A feed that is replaced is an effect itself; a price is that of the old feed. */
+async function probePrices(
+  pool: Hex,
+  collaterals: readonly { readonly asset: Hex; readonly priceFeed: Hex }[],
+  { before }: Sides,
+): Promise<Probe[]> {
+  const comet = cometAbi.at(pool);
+  const [base, baseFeed] = await answersOf([comet.baseToken(), comet.baseTokenPriceFeed()], before);
+  const assets = [...collaterals, ...(base && baseFeed ? [{ asset: base, priceFeed: baseFeed }] : [])];
+
+  return assets.map(({ asset, priceFeed }) =>
+    probe(withMuchGas(comet.getPrice(priceFeed)), pool, asset, { price: itself }),
+  );
 }

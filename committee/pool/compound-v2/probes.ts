@@ -1,6 +1,6 @@
 import type { Hex } from "../../lib/hex.ts";
 import { tokenAbi } from "../../lib/token.ts";
-import { answersOf, bothAnswersOf, inBps, itself, MOST_POOLS, probe, withMuchGas } from "../probes.ts";
+import { answersOf, bothAnswersOf, inBps, itself, probe, readPools, withMuchGas } from "../probes.ts";
 import type { FindTerms, PoolTerms, Probe, Sides } from "../probes.ts";
 import { somebody } from "../protocol.ts";
 import { comptrollerAbi, marketAbi, oracleAbi, venusAbi } from "./abi.ts";
@@ -13,9 +13,9 @@ export const findCompoundV2Terms: FindTerms = async (contracts, sides) => {
   );
   const candidates = [...new Set(contracts.map((one, i) => somebody(owners[i] ?? null) ?? one))];
   const lists = await answersOf(candidates.map(listMarkets), sides.before);
-  const pools = candidates.filter((_, i) => lists[i] !== null).slice(0, MOST_POOLS);
+  const pools = candidates.filter((_, i) => lists[i] !== null);
 
-  return Promise.all(pools.map((pool) => readTerms(pool, sides)));
+  return readPools(pools, (pool) => readTerms(pool, sides));
 };
 
 const listMarkets = (pool: Hex) => withMuchGas(comptrollerAbi.at(pool).getAllMarkets());

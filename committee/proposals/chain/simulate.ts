@@ -66,19 +66,22 @@ const keyOf = ({ governor, proposalId }: ProposalName): string => `${governor} $
  * Runs a proposal in `eth_call`s with state overrides, whose every part is fixed, so that two members get the same. Endpoints
  * that take no overrides are said once. A failed simulation is tried again in the next round, and then after ever longer
  * pauses, since slow calls would cost the markets' rounds their endpoints. A round that can fix the class always tries.
+ * @param pools These are always watched, because a call to a feed does not lead to the pool that reads it.
  */
 export function createSimulator(
   log: Pick<Logger, "warn">,
   readBook: BookReader = () => Promise.resolve(null),
+  pools: readonly { readonly pool: Hex }[] = [],
 ) {
   const pauses = new Map<string, Pause>();
   const codes = new Map<Hex, Hex>();
+  const watched = pools.map(({ pool }) => pool);
   let isSaid = false;
 
   const simulateSteadily = async (input: SimulationInput, at: SimulatingReader): Promise<Simulation> => {
     for (let tries = 1; ; tries++) {
       try {
-        return await simulate(input, at, readBook, (address) => readCode(address, codes, at));
+        return await simulate(input, at, readBook, watched, (address) => readCode(address, codes, at));
       } catch (error) {
         if (!(error instanceof NoSimulation) || error.code !== "UNSTEADY" || tries === MOST_TRIES)
           throw error;
@@ -166,6 +169,7 @@ async function simulate(
   input: SimulationInput,
   at: SimulatingReader,
   readBook: BookReader,
+  pools: readonly Hex[],
   codeOf: (address: Hex) => Promise<Hex>,
 ): Promise<Simulation> {
   const {
@@ -187,7 +191,7 @@ async function simulate(
     MOST_NAMED,
   );
   const own = unique([timelock ?? governor, governor, ...treasury]);
-  const known = unique([...own, ...unique(estate, MOST_ESTATE)]);
+  const known = unique([...own, ...pools, ...unique(estate, MOST_ESTATE)]);
   const constants = unique((await mapInChunks(named, codeOf)).flatMap(constantsIn), MOST_CONSTANTS);
   const withCode = async (addresses: readonly Hex[]): Promise<Hex[]> => {
     const read = await mapInChunks(addresses, codeOf);

@@ -265,6 +265,7 @@ export const PARAMETERS: Readonly<Record<string, Parameter>> = {
     GRAVE,
   ),
   eModeUnread: flag("may change {}, whose terms cannot be read", "lets the terms of {} be read", GRAVE),
+  poolUnread: flag("may change {}, one of too many pools to read", "lets the terms of {} be read", GRAVE),
   eModeBorrowable: flag("lets {} be borrowed", "stops new loans of {}", NOTABLE),
   eModeLtvZero: flag("stops new loans against {}", "allows loans against {} again"),
   listed: flag("lists {} in the pool", "removes {} from the pool", NOTABLE, NOTABLE),

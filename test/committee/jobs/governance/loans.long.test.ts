@@ -74,7 +74,7 @@ describe("Members who score new terms of an Aave pool", function () {
     expect(sentences.join()).to.match(/fixes no class, because not all loans of 0x\w+ could be valued/);
   });
 
-  it("flag a call to a feed alone, if its pool is listed as established", async () => {
+  it("flag a call to a feed alone, although the DAO has never called its pool", async () => {
     const { ethers, networkHelpers } = lending.connection;
     const { pool, oracle, tokens } = lending.aave;
     const timelock = await world.dao.timelock.getAddress();
@@ -85,14 +85,7 @@ describe("Members who score new terms of an Aave pool", function () {
     await feed.connect(await ethers.getImpersonatedSigner(timelock)).push([200_00000000n], [now]);
     await oracle.setAssetSources([tokens["WETH"]!], [feed]);
 
-    const governors = (world.proposals["governors"] as object[]).map((governor) => ({
-      ...governor,
-      established: [pool.target],
-    }));
-    const config = {
-      pools: [{ pool: pool.target, assets: {}, fromBlock: afterLoans }],
-      proposals: { ...world.proposals, governors },
-    };
+    const config = { pools: [{ pool: pool.target, assets: {}, fromBlock: afterLoans }] };
     committee = await startGovernedCommittee(world, [0, 1, 2, 3, 4], () => ({ config }));
 
     const halving = feed.interface.encodeFunctionData("push", [[100_00000000n], [now + 1]]);

@@ -16,6 +16,8 @@ export type Call = readonly [target: string, data: string];
 interface Setting {
   readonly book?: () => Promise<AaveBook>;
   readonly estate?: readonly string[];
+  /** Those of node.json. */
+  readonly pools?: readonly string[];
   readonly tamper?: Tamper;
   readonly executor?: string;
 }
@@ -33,7 +35,12 @@ export async function simulated(
   const accounts = { governor: executor, executor, treasury: [] };
   const draft = { dao: "DAO", accounts, actions: calls.map(([target, calldata]) => ({ target, calldata })) };
   const input = { ...accounts, proposer, block, timelock: null, proposalId: 1n, tokens: [] };
-  const simulation = await createSimulator(silentLogger, async () => (await setting.book?.()) ?? null)(
+  const pools = setting.pools?.map((pool) => ({ pool: lowerHex(pool) }));
+  const simulation = await createSimulator(
+    silentLogger,
+    async () => (await setting.book?.()) ?? null,
+    pools,
+  )(
     { ...input, actions: draftSnapshot(draft).actions!, estate: (setting.estate ?? []).map(lowerHex) },
     { reader, blockHash: block.hash, signal: NEVER },
   );
