@@ -162,7 +162,7 @@ describe("An Aave pool before v3.6", () => {
       await aave.configure("setEModeCategory", 1, 90_00, 93_00, ...terms);
       const told = await simulate(aave, call(MODE, 1, 83_00, 84_00, ...terms));
 
-      expect(told.class).to.equal("Strict");
+      expect(told.scoreBps).to.equal(100_00);
       expect(told.does).to.include("May change eMode 1, whose terms cannot be read.");
     });
   });

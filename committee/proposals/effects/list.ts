@@ -107,11 +107,14 @@ function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapsho
   return {
     ...effect,
     ...(effect.kind === "routine" && unmeasured !== undefined && { kind: "caution" }),
-    ...(isSeating(effect) && { isDecisive: true }),
+    ...((isSeating(effect) || hidesTerms(effect)) && { isDecisive: true }),
     severity,
     sentence: risk === undefined || contradiction ? sentence : `${sentence}: ${risk}`,
   };
 }
+
+/** Terms that were not read may hide any change, so they must not score below the worst one. */
+const hidesTerms = ({ what }: Effect): boolean => what === "poolUnread" || what === "eModeUnread";
 
 /** Why the size of an amount cannot be judged; undefined where it can, or there is none. */
 function explainUnmeasured({ kind, call, what = "", before, after, approved }: Effect): string | undefined {

@@ -5,7 +5,7 @@ import { deployComet } from "../../../fixtures/adapters/deployComet.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 
 describe("A simulation among many pools", () => {
-  it("sees a change in the last pool that it can read, and is Strict where there is one more", async () => {
+  it("sees a change in the last pool that it can read, and scores 100 % where there is one more", async () => {
     const connection = await network.create();
     const markets = [];
     for (let count = 0; count <= MOST_POOLS; ++count) markets.push(await deployComet(connection));
@@ -20,7 +20,7 @@ describe("A simulation among many pools", () => {
     expect(read.does.join()).to.contain("from 200 to 200.2").and.not.contain("too many");
 
     const unread = await simulated(connection, [call], { pools });
-    expect(unread.class).to.equal("Strict");
+    expect(unread.scoreBps).to.equal(100_00);
     expect(unread.does.join()).to.contain("one of too many pools to read");
   }).timeout(120_000);
 });
