@@ -15,6 +15,8 @@ import { openSourceEndpoint } from "./source-endpoint.ts";
 import type { AskSource } from "./source-endpoint.ts";
 import { openLogs, refuse, toBlockNumber } from "./logs.ts";
 import type { LogFilter } from "./logs.ts";
+import { openSavedHeaders } from "./saved-headers.ts";
+import type { RawBlock } from "./saved-headers.ts";
 
 /** The place of the block among the parameters of each method that reads state. */
 export const BLOCK_PLACES: Readonly<Partial<Record<string, number>>> = {
@@ -29,13 +31,6 @@ export const BLOCK_PLACES: Readonly<Partial<Record<string, number>>> = {
 /** How clients say that they no longer have a block's state. */
 const PRUNED =
   /missing trie node|prun|historical state|state\b.*\b(un|not )available|archive|header.* not found|canonical/i;
-
-interface RawBlock {
-  readonly number: string;
-  readonly hash: string;
-  readonly timestamp: string;
-  readonly baseFeePerGas?: string;
-}
 
 /** All that a source has answered about one block. */
 export interface SavedAnswers {
@@ -79,6 +74,8 @@ export class Source {
   readonly #refusalScope: string;
   readonly #pending = new Map<string, Promise<Outcome>>();
   #limits: Promise<Limits> | undefined;
+  /** Only in a replay. */
+  #findSavedHeader: ((number: number) => RawBlock) | undefined;
   #fail: (error: DevError) => void = () => undefined;
 
   private constructor(url: string, ask: AskSource, chainId: number, raw: RawBlock, cache: Cache) {
@@ -129,6 +126,7 @@ export class Source {
     const ask = (): Promise<never> =>
       Promise.reject(new ChainError("RPC_REFUSED", UNSAVED, { tooMuch: false }));
     const source = new Source("", ask, chainId, block, openSavedCache(rows));
+    source.#findSavedHeader = openSavedHeaders(rows, block);
     if (limits !== null) source.#keepLimits(limits);
 
     return source;
@@ -187,6 +185,7 @@ export class Source {
       case "eth_getBlockByNumber": {
         const asked = toBlockNumber(first, number);
         if (asked >= number) return asked === number ? this.#raw : null;
+        if (this.#findSavedHeader !== undefined) return { ...this.#findSavedHeader(asked), transactions: [] };
         return this.#readHeader(method, quantity(asked));
       }
       case "eth_getLogs":
