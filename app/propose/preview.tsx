@@ -9,6 +9,7 @@ import { findScales } from "../vote-view/bars.ts";
 import { describeVote } from "../vote-view/describe.ts";
 import { Calls, Folded, WhoIsWho, drawLines } from "../vote.tsx";
 import { useWallet } from "../wallets.ts";
+import { Creation } from "./creation.tsx";
 import { Text } from "./fields.tsx";
 import { describeDates, describeNeeds } from "./outlook.ts";
 import { Signing } from "./signing.tsx";
@@ -103,7 +104,7 @@ export function PreviewPanel({ form, onProposed, ...shown }: Props) {
   );
 }
 
-function Outcome({ preview, now }: Shown & { readonly preview: Preview }) {
+function Outcome({ preview, now, state }: Shown & { readonly preview: Preview }) {
   const { vote, failure, refusal, notKnownYet, block } = preview;
   const view = describeVote(vote, { now, scales: findScales([vote]), chainId: null, own: null });
   const [headline, rest] = describeNeeds(preview);
@@ -115,6 +116,9 @@ function Outcome({ preview, now }: Shown & { readonly preview: Preview }) {
         <p class="problem" role="alert">
           {obstacle}
         </p>
+      )}
+      {preview.creation !== undefined && (
+        <Creation transaction={{ ...preview.creation, value: "0x0" }} chainId={state.chainId} />
       )}
       <div class="does">
         <p class="label">What its calls do, as of {utc(block.time)}</p>

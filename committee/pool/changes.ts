@@ -58,9 +58,6 @@ export interface Place {
 /** ITermsEditor's value for a ratio that stays as it is. */
 export const KEEP = MaxUint256;
 
-export const describeShare = (name: string, asset: string, bps: bigint): string =>
-  `the ${name} of ${asset} to ${Number(bps) / 100} %`;
-
 export interface Changes {
   /** What `plan` takes. Any other line must lift a switch that `controls` knows. */
   readonly parameters: readonly Wish["parameter"][];

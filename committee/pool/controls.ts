@@ -115,6 +115,4 @@ export interface Repeated {
   readonly index: number;
   readonly mask: bigint;
   readonly expected: bigint;
-  /** Such as "the LTV of WETH to 80 %"; empty where another entry says it. */
-  readonly words: string;
 }

@@ -28,15 +28,9 @@ interface Plan extends Calls {
   /** What must be true afterwards. */
   readonly expected: readonly Expectation[];
   readonly warnings: readonly string[];
-  /** What the proposal's text must say besides its lines. */
-  readonly addition: string | undefined;
+  /** If set, the calls could write an old value. They may be reviewed, but never be proposed or handed out. */
+  readonly lacksCondition: boolean;
 }
-
-export const addToText = (description: string, { addition }: Pick<Plan, "addition">): string =>
-  addition === undefined ? description : `${description}\n\n${addition}`;
-
-const UNPROTECTED =
-  "The pool's setter takes more values than the lines name, and no contract is known that could check them at the execution, so the text names them too. The command propose --send creates such a contract.";
 
 /** What a proposal has besides its changes of a pool, and what those need. */
 export interface Others extends Partial<Pick<Wishes, "funds" | "conditions">> {
@@ -146,7 +140,7 @@ export async function callsFor(
 
   const steps = [
     ...conditions.steps,
-    ...protection.steps,
+    ...(protection ?? []),
     ...(ofPool?.steps ?? []),
     ...ofFunds.flatMap((plan) => plan.steps),
   ];
@@ -154,9 +148,8 @@ export async function callsFor(
     actions: [...steps.map(toAction), ...listFileCalls(others)],
     names: Object.assign({}, conditions.names, ...ofFunds.map(({ names }) => names)) as Calls["names"],
     expected: ofPool?.expected ?? [],
-    addition: protection.addition,
+    lacksCondition: protection === null,
     warnings: [
-      ...(protection.addition === undefined ? [] : [UNPROTECTED]),
       ...(asked.length > 0 ? blocked : []),
       ...(ofPool?.warnings ?? []),
       ...ofFunds.flatMap(({ warnings }) => warnings),

@@ -7,20 +7,25 @@ import { CONDITION_CREATION_CODE } from "../lib/bytecode.ts";
 import type { Call } from "../lib/calls.ts";
 import { lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
-import { printable } from "../lib/words.ts";
 import type { Repeated } from "../pool/controls.ts";
 import { readCodeAt } from "../proposals/chain/code.ts";
 import { recognise } from "../lib/fingerprint.ts";
 
-/** Anybody can create a `TermsCondition` with these bytes through the usual CREATE2 factory, once for all users of a chain. */
-export const CONDITION_CREATION = concat([ZeroHash, CONDITION_CREATION_CODE]);
+/** With this transaction to the usual CREATE2 factory, anybody can create a `TermsCondition` for all users of a chain. */
+export const CONDITION_CREATION = {
+  to: "0x4e59b44847b379578588920ca78fbf26c0b4956c",
+  data: concat([ZeroHash, CONDITION_CREATION_CODE]) as Hex,
+} as const;
 const SHARED_CONDITION = lowerHex(
-  getCreate2Address(
-    "0x4e59b44847b379578588920cA78FbF26c0B4956C",
-    ZeroHash,
-    keccak256(CONDITION_CREATION_CODE),
-  ),
+  getCreate2Address(CONDITION_CREATION.to, ZeroHash, keccak256(CONDITION_CREATION_CODE)),
 );
+
+export const CONDITION_MISSING =
+  "These calls could undo a later change: the pool's setter takes more values than the lines name, and this chain has no TermsCondition yet that would check them.";
+
+/** Without the factory, the creation would succeed and create nothing. */
+export const canCreateCondition = async (at: PinnedRpc): Promise<boolean> =>
+  (await readCodeAt(CONDITION_CREATION.to, at)) !== "0x";
 
 const hasCodeOf = async (name: RegExp, address: Hex, at: PinnedRpc): Promise<boolean> =>
   name.test(recognise(await readCodeAt(address, at))?.name ?? "");
@@ -47,34 +52,22 @@ async function findCondition(named: Hex | undefined, at: PinnedRpc): Promise<Hex
   return answer === null ? SHARED_CONDITION : undefined;
 }
 
-export interface Protection {
-  /** They come before all other calls, and revert once a repeated value has changed. */
-  readonly steps: readonly Call[];
-  /** Where no contract can check the values, the proposal's text must name them with this sentence. */
-  readonly addition?: string;
-}
-
+/** Calls that come before all others, and revert once a repeated value has changed. Null where no contract can check that. */
 export async function protectRepeated(
   repeated: readonly Repeated[],
   named: Hex | undefined,
   at: PinnedRpc,
-): Promise<Protection> {
-  if (repeated.length === 0) return { steps: [] };
+): Promise<Call[] | null> {
+  if (repeated.length === 0) return [];
 
   const condition = await findCondition(named, at);
-  if (condition === undefined) {
-    const values = printable(repeated.flatMap(({ words }) => words || []).join(", and "));
-    return {
-      steps: [],
-      addition: `This proposal also sets ${values}, even if that has changed by its execution.`,
-    };
-  }
+  if (condition === undefined) return null;
 
   const byWord = Map.groupBy(
     repeated,
     ({ question, index }) => `${question.target} ${question.data} ${index}`,
   );
-  const steps = [...byWord.values()].map((same) => {
+  return [...byWord.values()].map((same) => {
     const { question, index } = same[0] as Repeated;
     const join = (part: "mask" | "expected"): bigint => same.reduce((bits, one) => bits | one[part], 0n);
 
@@ -82,6 +75,4 @@ export async function protectRepeated(
       .at(condition)
       .requireUnchanged(question.target, question.data, index, join("mask"), join("expected"));
   });
-
-  return { steps };
 }

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
-import { addToText, callsFor } from "../../committee/proposal-drafts/calls.ts";
+import { callsFor } from "../../committee/proposal-drafts/calls.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import type { Receipt, ReceiptLog } from "../../committee/chain/receipts.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
@@ -15,7 +15,11 @@ import type { DraftFile } from "../../committee/proposal-drafts/file/draft-file.
 import { readWishes } from "../../committee/proposal-drafts/wishes.ts";
 import type { Wishes } from "../../committee/proposal-drafts/wishes.ts";
 import { checkPayees } from "../../committee/proposal-drafts/fund-calls.ts";
-import { CONDITION_CREATION } from "../../committee/proposal-drafts/unnamed-values.ts";
+import {
+  CONDITION_CREATION,
+  CONDITION_MISSING,
+  canCreateCondition,
+} from "../../committee/proposal-drafts/unnamed-values.ts";
 import { warnOfOverlaps } from "../../committee/lib/overlaps.ts";
 import { addOwnWords } from "../../committee/page/propose/review-draft.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
@@ -29,7 +33,7 @@ import * as sending from "../planning/chain.ts";
 import { forSafe } from "../../committee/lib/safe-file.ts";
 import { listRiskAdmins } from "./adapters.ts";
 import { listOpenSettings } from "./choose.ts";
-import { CREATE2_FACTORY, ensureCreate2Factory } from "../planning/create2-factory.ts";
+import { ensureCreate2Factory } from "../planning/create2-factory.ts";
 import type { Sender } from "../planning/plan.ts";
 import type { ProposeOptions } from "./commands.ts";
 import { ReviewError, openReviewer } from "./reviewer.ts";
@@ -40,6 +44,8 @@ import { keepTalking, say } from "../command-line/terminal.ts";
 /** What marks a file as one that `propose` wrote. */
 const MARK = "breakwater propose";
 const FILES = ["proposal.md", "calls.json", "safe-transaction-builder.json"] as const;
+const CREATION_FILE = "create-condition.json";
+const WAYS_OUT = "Name your ScoreCondition with --condition, or let --send create a TermsCondition.";
 
 export const main = (options: ProposeOptions): Promise<void> => keepTalking(() => proposeFile(options));
 
@@ -68,7 +74,7 @@ async function draftProposal({ options, text, calls, key }: Asked, reviewer: Rev
     listAdapters: (found) => (adapter ? Promise.resolve([lowerHex(adapter)]) : listRiskAdmins(found, dao.at)),
     vaults: dao.config.vaults,
   });
-  const draft = { description: addToText(description, plan), actions: plan.actions, warnings: plan.warnings };
+  const draft = { description, actions: plan.actions, warnings: plan.warnings };
 
   const proposer = governor && (safe ?? (key && computeAddress(key)));
   const { reverts, lacksOnlyGuards, ...told } = await reviewer.reviewDraft(
@@ -76,7 +82,8 @@ async function draftProposal({ options, text, calls, key }: Asked, reviewer: Rev
     dao,
     proposer ? lowerHex(proposer) : undefined,
   );
-  const review = warnOfOverlaps(addOwnWords(told, plan.names), await listOpenSettings(dao));
+  const ofCondition = plan.lacksCondition ? [`${CONDITION_MISSING} ${WAYS_OUT}`] : [];
+  const review = warnOfOverlaps(addOwnWords(told, plan.names, ofCondition), await listOpenSettings(dao));
 
   return { dao, plan, draft, review, reverts, lacksOnlyGuards };
 }
@@ -87,23 +94,43 @@ async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<
   const first = await draftProposal(asked, reviewer);
   const mayPass = isAccepted(first.review, options) || first.lacksOnlyGuards;
   const isSent = options.send && key !== undefined && !first.reverts && mayPass;
-  if (!isSent || first.plan.addition === undefined) return first;
+  if (!isSent || !first.plan.lacksCondition) return first;
 
   await assertOutcome(first.plan.expected, first.draft, first.dao, options.accept !== undefined);
   await withSender(key, options, async (sender, provider) => {
     await ensureCreate2Factory(new Wallet(key, provider));
-    await sender.send({ title: "Create a TermsCondition", to: CREATE2_FACTORY, data: CONDITION_CREATION });
+    await sender.send({ title: "Create a TermsCondition", ...CONDITION_CREATION });
   });
   say("Created the contract that keeps this proposal, and all later ones, from writing an old value.");
 
   return draftProposal(asked, reviewer);
 }
 
+/** Without a key, the way out is a file with the transaction that creates the contract. */
+async function askForCondition({ out, safe }: ProposeOptions, dao: Dao, chainId: number): Promise<string> {
+  const refusal = `${CONDITION_MISSING} No proposal was written or sent. ${WAYS_OUT}`;
+  if (out === undefined || !(await canCreateCondition(dao.at))) return refusal;
+
+  const path = join(out, CREATION_FILE);
+  const description = "Create a TermsCondition";
+  const batch = forSafe([CONDITION_CREATION], {
+    name: MARK,
+    description,
+    safe: safe ?? "",
+    chainId,
+    now: Date.now(),
+  });
+  mkdirSync(out, { recursive: true });
+  writeFileSync(path, `${JSON.stringify(batch, null, 2)}\n`);
+
+  return `${refusal} Or send the transaction in ${path} from any account, or with Safe's Transaction Builder, and run this again.`;
+}
+
 async function proposeFile(options: ProposeOptions): Promise<void> {
   const { file, governor, safe, out, json, pool } = options;
   const text = readWishes(file, options.calls !== undefined);
   const calls = options.calls === undefined ? undefined : readDraftFile(options.calls);
-  for (const name of out === undefined ? [] : FILES)
+  for (const name of out === undefined ? [] : [...FILES, CREATION_FILE])
     claimFile(join(out ?? "", name), (written) => written.includes(MARK), "name another folder with --out");
   const key =
     options.key === undefined ? undefined : await sending.readKey(options.key, options["password-file"]);
@@ -123,6 +150,11 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
         `A call reverts: check the values, and that ${dao.timelock ?? dao.config.governor} is an admin of the pool, or holds the funds. Nothing was written or sent.`,
       );
     await assertOutcome(plan.expected, draft, dao, options.accept !== undefined);
+    if (plan.lacksCondition && (options.send || out !== undefined)) {
+      if (options.send) assertAccepted(review, options);
+      throw new ReviewError(await askForCondition(options, dao, chain.chainId));
+    }
+
     const propose = governor === undefined ? null : await encodeProposal(draft, dao);
     const files =
       out === undefined ? [] : write(out, { draft, review, propose, dao, chainId: chain.chainId, safe });
@@ -185,6 +217,13 @@ const ERRORS: Readonly<Record<string, string>> = {
 const isAccepted = ({ review }: Review, { accept }: ProposeOptions): boolean =>
   RISK_CLASSES.indexOf(review.class) <= RISK_CLASSES.indexOf(accept ?? "Low");
 
+function assertAccepted(vote: Review, options: ProposeOptions): void {
+  if (!isAccepted(vote, options))
+    throw new ReviewError(
+      `The review gives the class ${vote.review.class}, so nothing was sent: correct the file, or add --accept ${vote.review.class}.`,
+    );
+}
+
 async function withSender(
   key: SigningKey,
   { rpc }: ProposeOptions,
@@ -208,10 +247,7 @@ async function sendProposal(
   vote: Review,
   options: ProposeOptions,
 ): Promise<string> {
-  if (!isAccepted(vote, options))
-    throw new ReviewError(
-      `The review gives the class ${vote.review.class}, so nothing was sent: correct the file, or add --accept ${vote.review.class}.`,
-    );
+  assertAccepted(vote, options);
 
   const logs: ReceiptLog[] = [];
   const send = (sender: Sender): Promise<void> => sender.send({ title: "Propose", ...call });

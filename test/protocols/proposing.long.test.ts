@@ -242,11 +242,11 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
         await pauseComet(guarded, false, false, false, true, true);
         await guarded.order(RUNG.freeze);
 
-        const { addition } = await enact(guarded, [line]);
+        const { lacksCondition } = await enact(guarded, [line]);
 
         const switches = await protocol.controls!.readSwitches(address, await pinHead(guarded), []);
         expect(switches.map(({ setting }) => setting)).to.deep.equal(left);
-        expect(addition).to.contain("also sets deposits to open");
+        expect(lacksCondition).to.equal(true);
       });
 
   // On today's Compound v3, all collaterals share one switch, which the proposal names as the pool's.

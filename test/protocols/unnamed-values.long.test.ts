@@ -53,7 +53,7 @@ describeRows("A proposal changes only what it names", (openRow, name) => {
 
   it("keeps a later cut through the steward's adapter, and is Low", async () => {
     const guarded = await openRow();
-    const { actions, addition, before, read, cut } = await draftBeforeCut(guarded, {
+    const { actions, lacksCondition, before, read, cut } = await draftBeforeCut(guarded, {
       adapter: addressOf(guarded.collateralAdapter!),
     });
     await cut();
@@ -66,7 +66,7 @@ describeRows("A proposal changes only what it names", (openRow, name) => {
     const { review, does, why } = await reviewer.reviewDraft(calls, "Raise a threshold");
     await execute(guarded, actions);
 
-    expect([review.class, does.length, addition], why.join()).to.deep.equal(["Low", 1, undefined]);
+    expect([review.class, does.length, lacksCondition], why.join()).to.deep.equal(["Low", 1, false]);
     expect(await read()).to.deep.equal({
       ...before,
       ltv: before.ltv! - 2_00,
@@ -139,9 +139,9 @@ describeRows("A proposal changes only what it names", (openRow, name) => {
       expect(await succeeds(execute(guarded, actions))).to.equal(false);
     });
 
-  it("names the other ratios in its text where no contract can check them", async () => {
-    const { addition, before } = await draftBeforeCut(await openRow(), {});
+  it("is held back where no contract can check the other ratios", async () => {
+    const { lacksCondition } = await draftBeforeCut(await openRow(), {});
 
-    expect(addition).to.match(new RegExp(`also sets the LTV of \\S+ to ${before.ltv! / 100} %`));
+    expect(lacksCondition).to.equal(true);
   });
 });

@@ -107,10 +107,10 @@ async function readPresentValues({ actions, expected }: Plan, dao: Dao): Promise
 /** With the plain data that must be equal at two blocks if one's simulation is to stand for the other's. */
 async function readComparablePlan(input: PlanInput, dao: Dao): Promise<{ plan: Plan; facts: unknown }> {
   const plan = await readPlan(input, dao);
-  const { actions, warnings, addition, stops } = plan;
+  const { actions, warnings, lacksCondition, stops } = plan;
   const stopped = stops.map(({ pool, asset }) => [pool, asset]);
 
-  return { plan, facts: [actions, warnings, addition, stopped, await readPresentValues(plan, dao)] };
+  return { plan, facts: [actions, warnings, lacksCondition, stopped, await readPresentValues(plan, dao)] };
 }
 
 /**

@@ -1,7 +1,11 @@
 // What a draft would do, by the code of the command `propose`.
-import { addToText } from "../../proposal-drafts/calls.ts";
 import { assertOutcome, encodeProposal } from "../../proposal-drafts/draft.ts";
 import type { Draft } from "../../proposal-drafts/draft.ts";
+import {
+  CONDITION_CREATION,
+  CONDITION_MISSING,
+  canCreateCondition,
+} from "../../proposal-drafts/unnamed-values.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import { ReviewError } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
@@ -34,6 +38,8 @@ export type PreviewServices = DaoServices & {
   readFacts(signal: AbortSignal, parties: DraftParties): Promise<DraftFacts>;
 };
 
+type Offer = Pick<Preview, "transaction" | "failure" | "creation">;
+
 /** For the token's logs, which take hundreds of requests on a free plan. */
 const POWER_PATIENCE_MS = 8_000;
 
@@ -54,7 +60,7 @@ export async function previewForm(
   if (plan === null) return null;
 
   const { actions, names, expected, warnings, stops } = plan;
-  const draft: Draft = { description: addToText(form.description, plan), actions, warnings };
+  const draft: Draft = { description: form.description, actions, warnings };
 
   const tools = {
     // A simulator remembers failures, and every draft has the same id.
@@ -69,16 +75,19 @@ export async function previewForm(
   const ofPrices = warnOfReopening(listReopened(stops, told), input.tripwires);
   const { notKnownYet = [], ...vote } = addOwnWords(told, names, ofPrices);
 
-  const encode = async () => {
+  const encode = async (): Promise<Offer> => {
     if (reverts) throw new ReviewError(describeRevert(dao));
 
     await assertOutcome(expected, draft, dao, true);
+    if (plan.lacksCondition) return askForCondition(dao);
+
     return { transaction: await encodeProposal(draft, dao), failure: null };
   };
-  const { transaction, failure } = await encode().catch((error: unknown) => {
+  const offer = await encode().catch((error: unknown): Offer => {
     if (error instanceof ReviewError) return { transaction: null, failure: error.message };
     throw error;
   });
+  const { transaction, failure } = offer;
 
   // What made the calls fail may have been mended since.
   if (failure !== null && headHash !== block.hash) return null;
@@ -88,13 +97,25 @@ export async function previewForm(
     block: { number: Number(block.number), time: Number(block.timestamp) },
     vote,
     notKnownYet,
-    transaction,
-    failure,
+    ...offer,
     ...(proposer && transaction && { refusal: await findRefusal(transaction, proposer, atHead) }),
     needs: await readNeeds(dao),
     hasDates:
       vote.closesAt > Number(block.timestamp) &&
       (await dao.kind.readTerms(dao.config.governor, askAt(at))).length > 0,
+  };
+}
+
+async function askForCondition({ at }: Dao): Promise<Offer> {
+  const isOffered = await canCreateCondition(at);
+  const wayOut = isOffered
+    ? "Anybody can create it, once for all users. Then preview again."
+    : "Use the command propose with --send, which creates it.";
+
+  return {
+    transaction: null,
+    failure: `${CONDITION_MISSING} ${wayOut}`,
+    ...(isOffered && { creation: CONDITION_CREATION }),
   };
 }
 

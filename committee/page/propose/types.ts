@@ -71,6 +71,8 @@ export interface Preview {
   readonly transaction: { readonly to: Hex; readonly data: Hex } | null;
   /** Why the calls would not do what the draft says. */
   readonly failure: string | null;
+  /** Mends `failure`, by creating the contract that keeps the calls from writing an old value. */
+  readonly creation?: { readonly to: Hex; readonly data: Hex };
   /** Why the governor would not take it from the account. Absent where none was named. */
   readonly refusal?: string | null;
   /** As they stand now. Null where the governor does not tell its quorum. */

@@ -5,7 +5,7 @@ import { mapView } from "../../lib/calls.ts";
 import type { Call } from "../../lib/calls.ts";
 import { ReviewError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { KEEP, describeShare } from "../changes.ts";
+import { KEEP } from "../changes.ts";
 import type { Changes, Expectation, Wish } from "../changes.ts";
 import type { Repeated } from "../controls.ts";
 import { configuratorAbi, decodeConfiguration, EMODES, hasReserve, poolAbi, providerAbi } from "./abi.ts";
@@ -49,11 +49,7 @@ export const aaveChanges: Changes = {
 };
 
 /** One call sets these three. Each has 16 bits in a reserve's configuration, from this one on. */
-const RATIOS = {
-  ltv: { name: "LTV", bit: 0n },
-  threshold: { name: "liquidation threshold", bit: 16n },
-  bonus: { name: "liquidation bonus", bit: 32n },
-} as const;
+const RATIOS = { ltv: 0n, threshold: 16n, bonus: 32n } as const;
 
 const FROZEN_BIT = 57n;
 
@@ -129,29 +125,21 @@ function refuseIdleBorrowing({ borrowing, frozen }: Wished, { now, isFrozen }: R
 }
 
 /** The ratios that the configurator's own setter would write again. */
-function listRepeated(wished: Wished, { asset }: Wish, { now, parked }: Reserve, place: Place): Repeated[] {
+function listRepeated(wished: Wished, { now, parked }: Reserve, place: Place): Repeated[] {
   const [configuration, pending] = questionsOf(place);
   const unnamed = (Object.keys(RATIOS) as (keyof typeof RATIOS)[]).filter((ratio) => !wished[ratio]);
-  const shown = { ltv: now.ltv + parked, threshold: now.threshold, bonus: now.bonus && now.bonus - 100_00n };
 
   const inForce = unnamed.map((ratio) => ({
     question: configuration,
     index: 0,
-    mask: 0xffffn << RATIOS[ratio].bit,
-    expected: now[ratio] << RATIOS[ratio].bit,
-    words: describeShare(RATIOS[ratio].name, asset, shown[ratio]),
+    mask: 0xffffn << RATIOS[ratio],
+    expected: now[ratio] << RATIOS[ratio],
   }));
   // The freeze decides whether the calls must park the LTV again.
   const isParked = parked > 0n && !wished.ltv;
   const ofParking = [
-    { question: pending, index: 0, mask: KEEP, expected: parked, words: "" },
-    {
-      question: configuration,
-      index: 0,
-      mask: 1n << FROZEN_BIT,
-      expected: now.frozen << FROZEN_BIT,
-      words: "",
-    },
+    { question: pending, index: 0, mask: KEEP, expected: parked },
+    { question: configuration, index: 0, mask: 1n << FROZEN_BIT, expected: now.frozen << FROZEN_BIT },
   ];
 
   return [...inForce, ...(isParked ? ofParking : [])];
@@ -208,7 +196,7 @@ export async function planReserve(wishes: readonly Wish[], place: Place, at: Pin
   ];
   return {
     steps,
-    repeated: line && !editor ? listRepeated(wished, line, reserve, place) : [],
+    repeated: line && !editor ? listRepeated(wished, reserve, place) : [],
     expected: expectationsOf(wishes, terms, reserve, place),
     tightenings: wishes.filter((wish) => tightens(wish, reserve, frozen)),
   };

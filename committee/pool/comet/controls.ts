@@ -32,9 +32,6 @@ function readPause({ target, data }: Call): boolean[] | null {
   );
 }
 
-/** In the order of `pause`. */
-const PAUSED = ["deposits", "transfers", "withdrawals", "liquidations", "sales of collateral"];
-
 function viewFlags(pool: Hex): readonly View<boolean>[] {
   const market = { ...cometAbi.at(pool), ...settingsAbi.at(pool) };
 
@@ -103,9 +100,8 @@ export const cometControls: Controls = {
     const now = await readViews(views, at);
     const repeated = views.flatMap((question, place) => {
       const isSet = now[place] === true;
-      const words = `${PAUSED[place] ?? ""} to ${isSet ? "paused" : "open"}`;
 
-      return isSet === flags[place] ? { question, index: 0, mask: 1n, expected: BigInt(isSet), words } : [];
+      return isSet === flags[place] ? { question, index: 0, mask: 1n, expected: BigInt(isSet) } : [];
     });
 
     return { calls: [writePause(pauses[0].target, flags), ...others], repeated };

@@ -7,7 +7,7 @@ import { Abi } from "../../lib/calls.ts";
 import type { View } from "../../lib/calls.ts";
 import { ReviewError } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { KEEP, WAD_PER_BPS, describeShare, expectAnswer, refuseLtvAboveThreshold } from "../changes.ts";
+import { KEEP, WAD_PER_BPS, expectAnswer, refuseLtvAboveThreshold } from "../changes.ts";
 import type { AssetPlan, Changes, Place, Wish } from "../changes.ts";
 import { comptrollerAbi, thresholdAbi, venusAbi } from "./abi.ts";
 import { readComptroller, unitOf } from "./markets.ts";
@@ -157,16 +157,12 @@ async function planRatios(
     editor &&
     venusEditorAbi.at(editor).editRatios(pool, market.address, ltv ? factor : KEEP, threshold ? limit : KEEP);
 
-  const unnamed = ltv
-    ? { name: "liquidation threshold", index: venus === "core" ? 3 : 2, expected: limit }
-    : { name: "LTV", index: 1, expected: factor };
-  const asset = eMode === 0 ? line.asset : `${line.asset} in e-mode ${eMode}`;
-  const words = describeShare(unnamed.name, asset, unnamed.expected / WAD_PER_BPS);
+  const unnamed = ltv ? { index: venus === "core" ? 3 : 2, expected: limit } : { index: 1, expected: factor };
 
   const fieldOf = ({ parameter }: Wish) => (parameter === "ltv" ? "collateralFactor" : "threshold");
   return {
     steps: [edited ?? written],
-    repeated: isBoth || editor ? [] : [{ ...unnamed, question: view, mask: KEEP, words }],
+    repeated: isBoth || editor ? [] : [{ ...unnamed, question: view, mask: KEEP }],
     expected: wishes.map((wish) =>
       expectAnswer(wish, wish.parameter, wish.value, view, (read) => read[fieldOf(wish)] / WAD_PER_BPS),
     ),

@@ -422,7 +422,13 @@ describe("The commands about proposals", function () {
         await aave.configurator.setAssetCollateralInEMode(weth, 1, true);
         if (first === "frozen") await aave.configurator.setReserveFreeze(weth, true);
         if (first === "parked") await aave.configurator.setReserveLtvzero(weth, true);
-        const { code, stdout, stderr } = await propose(text, "--safe", admin!.address);
+        const { code, stdout, stderr } = await propose(
+          text,
+          "--safe",
+          admin!.address,
+          "--condition",
+          world.condition,
+        );
         expect([code, stdout.includes("contradicts")], stderr).to.deep.equal([0, false]);
         const { calls } = JSON.parse(readFileSync(join(folder, "proposal/calls.json"), "utf8")) as {
           calls: object[];

@@ -45,6 +45,8 @@ describe("Lifting the guardian's freeze of WETH on the real Aave", function () {
       world.pool,
       "--safe",
       admin!.address,
+      "--condition",
+      world.condition,
     );
   }
 

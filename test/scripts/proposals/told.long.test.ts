@@ -1,6 +1,9 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { EthereumProvider } from "hardhat/types/providers";
+import { CREATE2_FACTORY, CREATE2_FACTORY_CODE } from "../../../scripts/planning/create2-factory.ts";
 import { anEndpoint } from "../assess/anEndpoint.ts";
 import { PAYEE, aFundedDao } from "./aFundedDao.ts";
 import type { Dao } from "./aFundedDao.ts";
@@ -45,6 +48,32 @@ describe("What review and propose tell", function () {
     expect(second.stdout).to.contain(
       `The open proposal ${/Proposed as (\d+)/.exec(first.stdout)![1]!} sets a value`,
     );
+  });
+
+  it("writes no proposal that could undo a later change, but the transaction that mends that", async () => {
+    const { aave, weth, folder, connection } = dao;
+    const [admin] = await connection.ethers.getSigners();
+    const write = () => dao.propose("WETH's liquidation bonus to 6 %", "--out", "bonus");
+    const readJson = (name: string): unknown => JSON.parse(readFileSync(join(folder, "bonus", name), "utf8"));
+
+    await connection.networkHelpers.setCode(CREATE2_FACTORY, "0x");
+    const withoutFactory = await write();
+    await connection.networkHelpers.setCode(CREATE2_FACTORY, CREATE2_FACTORY_CODE);
+    const withFactory = await write();
+
+    expect([withoutFactory.code, withFactory.code]).to.deep.equal([1, 1]);
+    expect(withoutFactory.stderr).to.contain("with --condition").and.not.contain("create-condition.json");
+    expect(withFactory.stderr).to.contain("create-condition.json");
+    expect(existsSync(join(folder, "bonus/calls.json"))).to.equal(false);
+
+    const { transactions } = readJson("create-condition.json") as { transactions: object[] };
+    await admin!.sendTransaction(transactions[0]!);
+    expect((await write()).code).to.equal(0);
+
+    const [check] = (readJson("calls.json") as { calls: object[] }).calls;
+    await admin!.sendTransaction(check!);
+    await aave.configurator.configureReserveAsCollateral(weth, 70_00, 83_00, 105_00);
+    await expect(admin!.sendTransaction(check!)).to.revert(connection.ethers);
   });
 
   it("refuses a payment to a token's own address in a file of calls too", async () => {

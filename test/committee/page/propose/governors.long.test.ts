@@ -8,6 +8,7 @@ import type { PoolConfig } from "../../../../committee/config.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { bravo } from "../../../../committee/proposals/chain/governors/bravo.ts";
 import type { Preview } from "../../../../committee/page/propose/types.ts";
+import { ensureCreate2Factory } from "../../../../scripts/planning/create2-factory.ts";
 import { STATUS, aScore } from "../../../fixtures/aScore.ts";
 import { describeKind } from "../../../fixtures/aDaoWithCanceller.ts";
 import { EVERY_KIND, deployExistingDao } from "../../../fixtures/anExistingDao.ts";
@@ -91,6 +92,33 @@ describe("The form for proposals", function () {
       ]);
       expect([isComplete, (await page.readRecord(proposal.id + 1n)).isComplete]).to.deep.equal([true, false]);
     });
+
+  it("offers no proposal that could undo a later change, but the creation of the contract that checks it", async () => {
+    const { connection, pool } = await openRow("venusCore");
+    const dao = await deployExistingDao(connection, { version: "venus", clock: "blocks" });
+    await pool.handOver!(await dao.timelock.getAddress());
+    const pools = aPoolConfig(pool.address, "compoundV2") as PoolConfig[];
+    page = await aProposingPage(connection, await dao.governor.getAddress(), { pools });
+    const form = { lines: ["WETH's LTV to 78 %"], account: dao.proposer.address };
+
+    const withoutFactory = await page.preview(form);
+    await ensureCreate2Factory(dao.proposer);
+    const { transaction, failure, creation } = await page.preview(form);
+
+    expect([withoutFactory.transaction, withoutFactory.creation, transaction]).to.deep.equal([
+      null,
+      undefined,
+      null,
+    ]);
+    expect(withoutFactory.failure).to.contain("propose with --send");
+    expect(failure).to.contain("Anybody can create it");
+
+    await dao.proposer.sendTransaction(creation!);
+    const preview = await page.preview(form);
+
+    expect([preview.failure, preview.vote.calls.length]).to.deep.equal([null, 2]);
+    await submit(dao, preview);
+  });
 
   it("changes a ratio on Venus's pool through Venus's governor, but only while the score is low", async () => {
     const { connection, pool, oracle: guarding, markets } = await openRow("venusCore");

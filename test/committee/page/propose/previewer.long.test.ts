@@ -8,6 +8,8 @@ import { DAO_KINDS, deployExistingDao } from "../../../fixtures/anExistingDao.ts
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { STORIES, aLendingPool } from "../../pool/aLendingPool.ts";
 import { aPoolConfig } from "../timeline/aTimelineReader.ts";
+import { CONDITION_CREATION } from "../../../../committee/proposal-drafts/unnamed-values.ts";
+import { ensureCreate2Factory } from "../../../../scripts/planning/create2-factory.ts";
 import { aPacedPage } from "./aPacedPage.ts";
 import type { PacedPage } from "./aPacedPage.ts";
 import { aProposingPage } from "./aProposingPage.ts";
@@ -66,6 +68,8 @@ describe("Previews on the real Aave, behind a node's pacing", function () {
     const paid = await connection.ethers.deployContract("DemoToken", ["Token", "TKN", 18]);
     await paid.mint(dao.timelock, parseEther("1000"));
     await world.aave.acl.addPoolAdmin(dao.timelock);
+    await ensureCreate2Factory(dao.proposer);
+    await dao.proposer.sendTransaction(CONDITION_CREATION);
     await connection.networkHelpers.mine(10_000);
 
     governor = await dao.governor.getAddress();
@@ -196,7 +200,7 @@ describe("Previews on the real Aave, behind a node's pacing", function () {
 
     beforeEach(async () => {
       const { vote } = await page.preview({ lines: ["WETH's LTV to 30 %"] });
-      const { target, data } = vote.calls[0]!;
+      const { target, data } = vote.calls.at(-1)!;
       const [weth] = CONFIGURATOR.decodeFunctionData("configureReserveAsCollateral", data!).toArray() as [
         string,
       ];
