@@ -11,6 +11,7 @@ import { constantsIn, readCreated, readRebuilt } from "../simulation/code.ts";
 import { readEvents } from "../simulation/events.ts";
 import { readLoans } from "../simulation/loans.ts";
 import type { BookReader } from "../simulation/loans.ts";
+import { isUnknown } from "../effects/unread.ts";
 import { describePools, findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, SimulatingReader } from "../simulation/run.ts";
@@ -181,7 +182,7 @@ async function simulate(
     run,
   );
   const concerned = [
-    ...here.map(({ target }) => target),
+    ...here.flatMap((call) => [call.target, ...(isUnknown(call) ? addressesIn(call.body) : [])]),
     ...called.flatMap(({ target, to, money }) => [target, to, money?.from ?? null]),
     ...changes.map(({ target }) => target),
   ];

@@ -101,12 +101,15 @@ const rankOf = (effect: Weighed): number =>
 function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapshot): Weighed {
   const sentence = describeEffect(effect, snapshot);
   if (effect.kind === "mint") return { ...effect, sentence, severity: weighMint(effect, all, snapshot) };
-  if (trustsUnknownCode(effect, snapshot))
-    return {
-      ...effect,
-      severity: 1,
-      sentence: `${sentence}: nothing shows that the pool already has such code`,
-    };
+  if (trustsUnknownCode(effect, snapshot)) {
+    const isPart = snapshot.simulation?.pools?.some(({ parts }) => parts.includes(effect.target));
+    const doubt =
+      isPart === false && !LISTS_MARKET.test(effect.call?.signature ?? "")
+        ? "nothing shows that the pool does not run or read that contract"
+        : "nothing shows that the pool already has such code";
+
+    return { ...effect, severity: 1, sentence: `${sentence}: ${doubt}` };
+  }
 
   const danger = dangerOf(effect, snapshot);
   const unmeasured = explainUnmeasured(effect);
@@ -131,7 +134,11 @@ function weigh(effect: Effect, all: readonly Effect[], snapshot: ProposalSnapsho
 
 const LISTS_MARKET = /^(_?supportMarket|initReserves)\(/;
 
-/** A pool's markets, implementations, rate models, price sources and adapters can each take or freeze what its lenders own. */
+/**
+ * A pool's markets, implementations, rate models, price sources and adapters can each take or freeze what its lenders own. No list
+ * has all that a pool runs or reads, such as beacons and its feeds' proxies. So beside a watched pool, no contract's new code or
+ * source is harmless unless the pool has it already.
+ */
 function trustsUnknownCode(effect: Effect, snapshot: ProposalSnapshot): boolean {
   const { kind, call, target, to, subject } = effect;
   const { pools = [], twins = [], changes = [] } = snapshot.simulation ?? {};
@@ -153,7 +160,8 @@ function trustsUnknownCode(effect: Effect, snapshot: ProposalSnapshot): boolean 
 
   const isAdapter = call?.signature === "addAdapter(address)";
   const isCode = kind === "oracle" || isAdapter || (kind === "code" && !isOwnRebuild(effect, snapshot));
-  return isCode && !call?.isRemote && holders.length > 0 && !isKnown(kind, to ?? target);
+  const mayReachPool = holders.length > 0 || (!isAdapter && pools.some(({ isWatched }) => isWatched));
+  return isCode && !call?.isRemote && mayReachPool && !isKnown(kind, to ?? target);
 }
 
 /** Terms that were not read may hide any change, so they must not score below the worst one. */

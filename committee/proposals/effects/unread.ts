@@ -1,9 +1,12 @@
+import type { Hex } from "../../lib/hex.ts";
+import { addressesIn } from "../decode/arguments.ts";
 import { hasNoCode } from "../decode/calls.ts";
 import type { DecodedCall, Problem } from "../decode/calls.ts";
 import { callByName } from "../decode/show.ts";
 import type { ProposalSnapshot } from "../snapshot.ts";
 import type { Weighed } from "./called.ts";
 import { NOTABLE, SERIOUS } from "./parameters.ts";
+import { isOwn } from "./purses.ts";
 
 /**
  * How sure a problem is to be deliberate. Code may be put at an empty address before the execution. An unknown function is
@@ -39,7 +42,9 @@ export function unreadIn(
   }
   if (!isUnknown(call) || guessed.has(call)) return faults;
 
-  const risk = reachesOracle(call, snapshot) ? ", which may give a pool an unknown price source" : "";
+  const risk = mayPlantCode(call, snapshot)
+    ? ", which may give a pool unknown code or an unknown price source"
+    : "";
   const sentence = `${callByName(call, snapshot.published)}${call.isRemote ? ", on another chain" : risk}`;
   return [...faults, { ...base, sentence, severity: weighUnknown(call, snapshot) }];
 }
@@ -55,14 +60,27 @@ function handsBytesToNewCode({ known, args, inner }: DecodedCall): boolean {
 export const isUnknown = (call: DecodedCall): boolean =>
   call.known === null && call.selector !== null && !hasNoCode(call);
 
-/** Forks' oracles have many setters of sources, and a new source shows in no price until its owner chooses. */
-const reachesOracle = ({ target, isRemote }: DecodedCall, { simulation }: ProposalSnapshot): boolean =>
-  !isRemote && simulation?.pools?.some(({ oracles }) => oracles?.includes(target)) === true;
+/**
+ * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
+ * function counts as one on a pool's oracle, and on any other part if it names an address that is not the pool's or the DAO's.
+ */
+function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
+  const pools = isRemote ? [] : (snapshot.simulation?.pools ?? []);
+
+  return pools.some(({ parts, tokens, oracles }) => {
+    const isStrange = (one: Hex): boolean =>
+      !parts.includes(one) && !tokens.includes(one) && !isOwn(one, snapshot);
+
+    return (
+      oracles?.includes(target) === true || (parts.includes(target) && addressesIn(body).some(isStrange))
+    );
+  });
+}
 
 /** A name from the proposer makes a call no better, unless operators vouch for the contract and the call carries no bytes. */
 export function weighUnknown(call: DecodedCall, snapshot: ProposalSnapshot): number {
   const { signature, body, isRemote, target } = call;
-  if (reachesOracle(call, snapshot)) return 1;
+  if (mayPlantCode(call, snapshot)) return 1;
   if (signature !== null && body === null) return 0;
 
   const isVouchedFor = signature !== null && !isRemote && snapshot.contracts[target]?.verified === true;

@@ -203,11 +203,11 @@ describe("What a proposal changes in a real Aave market", function () {
       );
       const told = await tell(calls, { estate: [pool, proxy] });
       expect(told.does.slice(0, 2)).to.deep.equal([
-        `Gives ${told.proposer} power over ${acl} with the role POOL_ADMIN (it may change every setting of the pool).`,
-        `Makes ${proxy} run the code of ${await next.getAddress()}, in place of ${await old.getAddress()}.`.replaceAll(
+        `Makes ${proxy} run the code of ${await next.getAddress()}, in place of ${await old.getAddress()}: nothing shows that the pool does not run or read that contract.`.replaceAll(
           /0x\w+/g,
           lowerHex,
         ),
+        `Gives ${told.proposer} power over ${acl} with the role POOL_ADMIN (it may change every setting of the pool).`,
       ]);
     });
 
