@@ -17,8 +17,21 @@ export const SIGNAL = new AbortController().signal;
 
 /** A node's default. */
 const FRESH_BLOCKS = 7_200n;
+
+/** What was found of a governor's events. Members will search from the same block. */
+export interface SearchedPast {
+  readonly history: GovernorHistory;
+  readonly fromBlock: number;
+  /** Set where our search stopped before that block, which its report says. Only then does the past need no proof. */
+  readonly isCutShort: boolean;
+}
+
 /** For a reader to whom earlier proposals do not matter, so that nobody searches for them. */
-const NO_HISTORY: GovernorHistory = { ...historyOf([]), isWhole: true };
+const NO_PAST: SearchedPast = {
+  history: { ...historyOf([]), isWhole: true },
+  fromBlock: 0,
+  isCutShort: false,
+};
 
 export type Reader = PinnedRpc["reader"];
 
@@ -54,7 +67,7 @@ export async function readDaoAt(
   { chainId, rpc }: DaoSource,
   { governor, name, pools = [] }: Pick<ExistingDao, "governor" | "name" | "pools">,
   block?: Block,
-  history = NO_HISTORY,
+  { history, fromBlock, isCutShort } = NO_PAST,
 ): Promise<Dao> {
   const reader = (await hasCodeAt(rpc, MULTICALL, block)) ? rpc : lendMulticall(rpc);
   block ??= await rpc.head(SIGNAL);
@@ -63,9 +76,8 @@ export async function readDaoAt(
   const config: GovernorConfig = {
     governor: lowerHex(governor),
     name,
-    fromBlock: 0,
-    // Members will read the whole past. A search of ours that stops earlier says so itself.
-    ignoreOlderEvents: true,
+    fromBlock,
+    ignoreOlderEvents: isCutShort,
     treasury: [],
     tokens: [],
     pools: pools.map(lowerHex),

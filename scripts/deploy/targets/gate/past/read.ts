@@ -5,13 +5,14 @@ import { readCount } from "../../../../../committee/proposals/chain/dialects.ts"
 import { readEvent } from "../../../../../committee/proposals/chain/governor-events.ts";
 import type { GovernorEvent } from "../../../../../committee/proposals/chain/governors/events.ts";
 import { historyOf } from "../../../../../committee/proposals/chain/governor-log.ts";
+import { provePast } from "../../../../../committee/proposals/chain/past.ts";
 import { titleOf } from "../../../../../committee/proposals/chain/snapshot.ts";
 import { startProgress } from "../../../../command-line/terminal.ts";
 import { SIGNAL, nullIfUnread, readDaoAt } from "../dao/reader.ts";
 import { readQuorumBase, readVoteDecimals } from "../../../../../committee/proposals/chain/quorums.ts";
 import type { QuorumBase } from "../../../../../committee/proposals/chain/quorums.ts";
 import { replayProposal } from "./replay.ts";
-import type { ExecutedProposal, ReplayInput } from "./replay.ts";
+import type { ExecutedProposal, FoundEvents, ReplayInput } from "./replay.ts";
 import { REQUEST_LIMITS, limitRequests } from "./request-limit.ts";
 import type { LimitedReader, RequestLimits } from "./request-limit.ts";
 import { isShortAs } from "./verdict.ts";
@@ -33,6 +34,8 @@ export interface DaoPast {
   /** The last to be executed comes first. */
   readonly proposals: readonly PastProposal[];
   readonly gap: SearchGap | null;
+  /** Why a search that reached its end does not prove the past whole. */
+  readonly unproven?: "endpoint" | "fromBlock" | undefined;
 }
 
 interface Execution {
@@ -74,18 +77,32 @@ async function readTurnout(
 async function addClass(
   row: PastProposal,
   proposal: ExecutedProposal | undefined,
-  input: ReplayInput & { readonly events: readonly GovernorEvent[] },
+  input: ReplayInput & { readonly found: FoundEvents },
   mostRequests: number,
 ): Promise<PastProposal> {
   if (proposal === undefined) return { ...row, unread: "creation" };
 
   const rpc = limitRequests(input.chain.rpc, mostRequests);
   const chain = { ...input.chain, rpc };
-  const replay = await replayProposal({ ...input, chain }, proposal, input.events).catch(nullIfUnread);
+  const replay = await replayProposal({ ...input, chain }, proposal, input.found).catch(nullIfUnread);
   if (rpc.hasRefused()) return { ...row, unread: "limit" };
   if (replay === null) return { ...row, unread: "state" };
 
   return { ...row, ...replay, unread: replay.riskClass === null ? "simulation" : undefined };
+}
+
+/** By the members' own rule. */
+async function explainUnproven(
+  dao: Dao,
+  { events, fromBlock, isCutShort }: FoundEvents,
+): Promise<DaoPast["unproven"]> {
+  if (isCutShort) return undefined;
+
+  const config = { ...dao.config, fromBlock };
+  const { json, mayBePruned } = await provePast({ ...dao, config, history: historyOf(events) });
+  if (json.isPastUnproven !== true) return undefined;
+
+  return mayBePruned ? "endpoint" : "fromBlock";
 }
 
 async function readWithin(input: PastInput, limits: RequestLimits): Promise<DaoPast | null> {
@@ -108,6 +125,8 @@ async function readWithin(input: PastInput, limits: RequestLimits): Promise<DaoP
   const decimals = await readVoteDecimals(dao);
   if (today === null) return null;
 
+  const found = { events, fromBlock: input.fromBlock, isCutShort: gap !== null };
+  const unproven = await explainUnproven(dao, found);
   const executions = listExecutions(events);
   const proposals = await Promise.all(executions.map((one) => readTurnout(one, dao, countsAbstentions)));
 
@@ -120,10 +139,13 @@ async function readWithin(input: PastInput, limits: RequestLimits): Promise<DaoP
     tell(queue.length - done, `Scored ${done} of ${queue.length} past proposals`);
 
     const most = Math.min(limits.proposal, limits.total - rpc.countSent());
-    proposals[index] = await addClass(row, executions[index]?.proposal, { ...input, chain, events }, most);
+    proposals[index] =
+      unproven === "endpoint"
+        ? { ...row, unread: "past" }
+        : await addClass(row, executions[index]?.proposal, { ...input, chain, found }, most);
   }
 
-  return { firstBlock, lastBlock, today, decimals, countsAbstentions, proposals, gap };
+  return { firstBlock, lastBlock, today, decimals, countsAbstentions, proposals, gap, unproven };
 }
 
 /** Null if not even today's state could be read. */

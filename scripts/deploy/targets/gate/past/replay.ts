@@ -13,7 +13,7 @@ import { takeProposalSnapshot } from "../../../../../committee/proposals/chain/s
 import { classOf, scoreProposal } from "../../../../../committee/proposals/score.ts";
 import type { CancellerTerms } from "../../../schemas/canceller.ts";
 import { SIGNAL, hasCodeAt, readDaoAt } from "../dao/reader.ts";
-import type { DaoSource } from "../dao/reader.ts";
+import type { DaoSource, SearchedPast } from "../dao/reader.ts";
 import type { ExistingDao } from "../dao/check-governor.ts";
 import { readQuorumBase } from "../../../../../committee/proposals/chain/quorums.ts";
 import type { QuorumBase, RiskClass } from "../../../../../committee/proposals/chain/quorums.ts";
@@ -27,6 +27,10 @@ export interface ReplayInput {
 
 export interface ExecutedProposal extends CreatedProposal {
   readonly executedIn: bigint;
+}
+
+export interface FoundEvents extends Omit<SearchedPast, "history"> {
+  readonly events: readonly GovernorEvent[];
 }
 
 export interface Replay {
@@ -73,13 +77,13 @@ async function findReadableBlock(
 export async function replayProposal(
   input: ReplayInput,
   proposal: ExecutedProposal,
-  events: readonly GovernorEvent[],
+  { events, ...search }: FoundEvents,
 ): Promise<Replay | null> {
   const block = await findReadableBlock(input, proposal, events);
   if (block === null) return null;
 
   const history = historyOf(events.filter(({ at }) => at.blockNumber <= block.number));
-  const dao = await readDaoAt(input.chain, input.dao, block, history);
+  const dao = await readDaoAt(input.chain, input.dao, block, { ...search, history });
   const base = await readQuorumBase(dao, proposal.voteStart);
 
   // Only a DAO that had a gate can have voted on exempt calls, such as that gate's retirement.

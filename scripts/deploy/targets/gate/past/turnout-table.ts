@@ -16,9 +16,17 @@ const NOTHING_READ =
 
 const UNREAD: Readonly<Record<UnreadCause, string>> = {
   creation: "the calls are not among the events that were read",
+  past: "a class depends on all earlier proposals",
   state: "the endpoint did not serve the state or the events of that time, as an archive node would",
   simulation: "the calls could not be simulated, or the voting power could not be read",
   limit: "the limit on requests was reached",
+};
+
+const UNPROVEN: Readonly<Record<NonNullable<DaoPast["unproven"]>, string>> = {
+  endpoint:
+    "Not read: perhaps older proposals. Nothing proves that the endpoint has given all of the governor's events, and a pruned one leaves out old ones without an error.",
+  fromBlock:
+    "No scored proposal can be Low under these terms, because members read no event before canceller.fromBlock, and nothing proves that the governor had none. Set it to the block of the governor's creation.",
 };
 
 function nameProposal({ id }: PastProposal): string {
@@ -73,7 +81,7 @@ function summarise(proposals: readonly PastProposal[], terms: QuorumTerms): stri
   ]).join(" ");
 }
 
-function listUnread({ proposals, gap }: DaoPast): readonly string[] {
+function listUnread({ proposals, gap, unproven }: DaoPast): readonly string[] {
   const ofClasses = Object.entries(UNREAD).flatMap(([cause, words]) => {
     const unread = proposals.filter((one) => one.unread === cause);
     return unread.length === 0 ? [] : `Not read: the class of ${nameAll(unread)}, because ${words}.`;
@@ -83,6 +91,7 @@ function listUnread({ proposals, gap }: DaoPast): readonly string[] {
     ...ofClasses,
     ofClasses.length > 0 &&
       "Beside an unread class, an older governor may give today's quorum in place of the one at the time.",
+    unproven !== undefined && UNPROVEN[unproven],
     gap !== null &&
       `Not read: the events before block ${gap.before}, because ${gap.cause === "limit" ? UNREAD.limit : "the endpoint did not serve them"}. ` +
         "Older proposals may be missing, and could change the classes of later ones.",

@@ -6,7 +6,7 @@ import type { QuorumBase, QuorumTerms, RiskClass } from "../../../../../committe
 export const TOLERATED_ONE_IN = 20;
 const STEP_BPS = 1_00;
 
-export type UnreadCause = "creation" | "state" | "simulation" | "limit";
+export type UnreadCause = "creation" | "past" | "state" | "simulation" | "limit";
 
 /** Null stands for what could not be read. */
 export interface PastProposal {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { parseEther } from "ethers";
+import { parseEther, toQuantity } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../../../committee/chain/errors.ts";
@@ -38,6 +38,7 @@ async function read(
   { governor }: ExistingDao,
   tamper?: Tamper,
   limits = REQUEST_LIMITS,
+  fromBlock = 0,
 ) {
   const server = await serveRpc(provider, 0);
   const chain = await openChain(`http://127.0.0.1:${server.port}`);
@@ -55,7 +56,7 @@ async function read(
     return tamper?.(method, params);
   });
 
-  const input = { chain: { chainId: 31_337, rpc }, dao, terms, roundLength: 3_600, fromBlock: 0 };
+  const input = { chain: { chainId: 31_337, rpc }, dao, terms, roundLength: 3_600, fromBlock };
   const past = (await readPast(input, limits))!;
   const verdicts = past.proposals.map((one) => judge(one, terms));
 
@@ -186,6 +187,29 @@ describe("readPast", function () {
 
     expect(verdicts).to.deep.equal(["unknown"]);
     expect(text).to.contain(`the events before block ${oldest}, because the endpoint`);
+  });
+
+  it("gives the members' class where their fromBlock leaves out a part of the past, and says why", async () => {
+    const { connection, dao } = await aDaoWithAPast(KIND);
+    const [grant] = await dao.governor.queryFilter(dao.governor.filters.ProposalCreated());
+
+    const { proposals, text } = await read(connection, dao, undefined, REQUEST_LIMITS, grant!.blockNumber);
+
+    expect(proposals.map(({ riskClass }) => riskClass)).to.deep.equal(["Strict", "Elevated"]);
+    expect(text).to.contain("No scored proposal can be Low under these terms");
+  });
+
+  it("gives no verdict where the endpoint drops old events without an error", async () => {
+    const { connection, dao } = await aDaoWithAPast(KIND);
+    const [, drain] = await dao.governor.queryFilter(dao.governor.filters.ProposalCreated());
+    const prune: Tamper = (method, [filter]) => {
+      if (method === "eth_getLogs") Object.assign(filter!, { fromBlock: toQuantity(drain!.blockNumber) });
+    };
+
+    const { verdicts, text } = await read(connection, dao, prune);
+
+    expect(verdicts).to.deep.equal(["unknown"]);
+    expect(text).to.contain("Not read: perhaps older proposals");
   });
 
   it("finds recent proposals among 20 million blocks, 2,000 at a time, and says where it stopped", async () => {
