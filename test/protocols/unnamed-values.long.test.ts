@@ -139,6 +139,20 @@ describeRows("A proposal changes only what it names", (openRow, name) => {
       expect(await succeeds(execute(guarded, actions))).to.equal(false);
     });
 
+  if (name === "aave")
+    it("reverts instead of overwriting an LTV that was given and parked during the vote", async () => {
+      const guarded = await openRow();
+      const asset = guarded.markets[0]!.subject;
+      const condition = await deployCondition(guarded);
+      await enact(guarded, [writeTerm(asset, "ltv", "0")]);
+      const { actions } = await plan(guarded, [writeTerm(asset, "bonus", "6")], { condition });
+
+      await enact(guarded, [writeTerm(asset, "ltv", "50")]);
+      await guarded.order(RUNG.freeze);
+
+      expect(await succeeds(execute(guarded, actions))).to.equal(false);
+    });
+
   it("is held back where no contract can check the other ratios", async () => {
     const { lacksCondition } = await draftBeforeCut(await openRow(), {});
 

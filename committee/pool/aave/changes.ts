@@ -83,6 +83,7 @@ async function readReserve(place: Place, at: PinnedReader) {
     now,
     isClosed,
     isFrozen: now.frozen === 1n,
+    canPark: parked !== null,
     parked: now.ltv === 0n ? (parked ?? 0n) : 0n,
     closed: EMODES.filter((_, i) => isClosed(bitmaps[i])),
   };
@@ -125,7 +126,7 @@ function refuseIdleBorrowing({ borrowing, frozen }: Wished, { now, isFrozen }: R
 }
 
 /** The ratios that the configurator's own setter would write again. */
-function listRepeated(wished: Wished, { now, parked }: Reserve, place: Place): Repeated[] {
+function listRepeated(wished: Wished, { now, canPark, parked }: Reserve, place: Place): Repeated[] {
   const [configuration, pending] = questionsOf(place);
   const unnamed = (Object.keys(RATIOS) as (keyof typeof RATIOS)[]).filter((ratio) => !wished[ratio]);
 
@@ -135,14 +136,21 @@ function listRepeated(wished: Wished, { now, parked }: Reserve, place: Place): R
     mask: 0xffffn << RATIOS[ratio],
     expected: now[ratio] << RATIOS[ratio],
   }));
-  // The freeze decides whether the calls must park the LTV again.
-  const isParked = parked > 0n && !wished.ltv;
-  const ofParking = [
-    { question: pending, index: 0, mask: KEEP, expected: parked },
-    { question: configuration, index: 0, mask: 1n << FROZEN_BIT, expected: now.frozen << FROZEN_BIT },
-  ];
+  if (wished.ltv || now.ltv > 0n || !canPark) return inForce;
 
-  return [...inForce, ...(isParked ? ofParking : [])];
+  // Behind an LTV of 0, the setter writes the parked one. The freeze decides whether the calls must park it again.
+  const ofFreeze = {
+    question: configuration,
+    index: 0,
+    mask: 1n << FROZEN_BIT,
+    expected: now.frozen << FROZEN_BIT,
+  };
+
+  return [
+    ...inForce,
+    { question: pending, index: 0, mask: KEEP, expected: parked },
+    ...(parked > 0n ? [ofFreeze] : []),
+  ];
 }
 
 /**
