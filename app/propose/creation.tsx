@@ -1,30 +1,40 @@
-import { useState } from "preact/hooks";
+import type { Preview } from "../../committee/page/propose/types.ts";
 import { Copy, Status, WalletChoice, useSending } from "../sending.tsx";
 import { BallotError, connect, send } from "../wallet.ts";
-import type { Sending, Transaction } from "../wallet.ts";
+import type { Sending } from "../wallet.ts";
 
 interface Props {
-  readonly transaction: Transaction;
+  readonly creation: NonNullable<Preview["creation"]>;
   readonly chainId: number;
+  readonly onCreated: () => void;
 }
 
 /** Creates the contract without which a draft cannot be proposed. */
-export function Creation({ transaction, chainId }: Props) {
+export function Creation({ creation: { creates, to, data }, chainId, onCreated }: Props) {
+  const transaction = { to, data, value: "0x0" };
   const { news, isBusy, start } = useSending(chainId, "You can create the contract.");
-  const [isCreated, setCreated] = useState(false);
 
   const create = async (sending: Sending): Promise<string> => {
     const call = { from: await connect(sending, "DAO"), ...transaction };
-    if ((await send(call, sending, () => Promise.resolve("unread"))) !== "done")
+    const look = async (): Promise<"done" | "open"> => {
+      const code = await sending.wallet
+        .request({ method: "eth_getCode", params: [creates, "latest"] })
+        .catch(() => "0x");
+
+      return code === "0x" ? "open" : "done";
+    };
+
+    // Somebody else may have been first, and a second creation would burn all of its gas.
+    if ((await look()) !== "done" && (await send(call, sending, look)) !== "done")
       throw new BallotError("It failed, perhaps because somebody else was first. Preview again.");
 
-    setCreated(true);
-    return "Created. Preview again.";
+    onCreated();
+    return "Created.";
   };
 
   return (
     <div class="signing">
-      {start !== null && !isCreated && (
+      {start !== null && (
         <button
           type="button"
           disabled={isBusy}
@@ -37,7 +47,7 @@ export function Creation({ transaction, chainId }: Props) {
       )}
       <Status news={news} />
       <WalletChoice />
-      {!isCreated && <Copy transaction={transaction} chainId={chainId} />}
+      <Copy transaction={transaction} chainId={chainId} />
     </div>
   );
 }

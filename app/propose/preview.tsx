@@ -84,7 +84,7 @@ export function PreviewPanel({ form, onProposed, ...shown }: Props) {
           {trouble}
         </p>
       )}
-      {preview !== undefined && <Outcome preview={preview} {...shown} />}
+      {preview !== undefined && <Outcome preview={preview} onCreated={askForPreview} {...shown} />}
       {preview?.transaction != null && (
         <Signing
           key={askedAt}
@@ -104,7 +104,12 @@ export function PreviewPanel({ form, onProposed, ...shown }: Props) {
   );
 }
 
-function Outcome({ preview, now, state }: Shown & { readonly preview: Preview }) {
+interface OutcomeProps extends Shown {
+  readonly preview: Preview;
+  readonly onCreated: () => void;
+}
+
+function Outcome({ preview, onCreated, now, state }: OutcomeProps) {
   const { vote, failure, refusal, notKnownYet, block } = preview;
   const view = describeVote(vote, { now, scales: findScales([vote]), chainId: null, own: null });
   const [headline, rest] = describeNeeds(preview);
@@ -118,7 +123,7 @@ function Outcome({ preview, now, state }: Shown & { readonly preview: Preview })
         </p>
       )}
       {preview.creation !== undefined && (
-        <Creation transaction={{ ...preview.creation, value: "0x0" }} chainId={state.chainId} />
+        <Creation creation={preview.creation} chainId={state.chainId} onCreated={onCreated} />
       )}
       <div class="does">
         <p class="label">What its calls do, as of {utc(block.time)}</p>

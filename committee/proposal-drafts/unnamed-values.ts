@@ -16,12 +16,12 @@ export const CONDITION_CREATION = {
   to: "0x4e59b44847b379578588920ca78fbf26c0b4956c",
   data: concat([ZeroHash, CONDITION_CREATION_CODE]) as Hex,
 } as const;
-const SHARED_CONDITION = lowerHex(
+export const SHARED_CONDITION = lowerHex(
   getCreate2Address(CONDITION_CREATION.to, ZeroHash, keccak256(CONDITION_CREATION_CODE)),
 );
 
 export const CONDITION_MISSING =
-  "These calls could undo a later change: the pool's setter takes more values than the lines name, and this chain has no TermsCondition yet that would check them.";
+  "These calls could undo a later change: the pool's setter takes more values than the lines name, and this chain has no TermsCondition yet that would check them. With that check, the class may be lower.";
 
 /** Without the factory, the creation would succeed and create nothing. */
 export const canCreateCondition = async (at: PinnedRpc): Promise<boolean> =>

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
@@ -45,7 +45,15 @@ import { keepTalking, say } from "../command-line/terminal.ts";
 const MARK = "breakwater propose";
 const FILES = ["proposal.md", "calls.json", "safe-transaction-builder.json"] as const;
 const CREATION_FILE = "create-condition.json";
-const WAYS_OUT = "Name your ScoreCondition with --condition, or let --send create a TermsCondition.";
+
+function listWaysOut({ condition }: ProposeOptions): string {
+  const ofNamed =
+    condition === undefined
+      ? "Name your ScoreCondition with --condition"
+      : `--condition ${condition} is no ScoreCondition of this release, so name another`;
+
+  return `${ofNamed}, or let --send create a TermsCondition.`;
+}
 
 export const main = (options: ProposeOptions): Promise<void> => keepTalking(() => proposeFile(options));
 
@@ -82,7 +90,7 @@ async function draftProposal({ options, text, calls, key }: Asked, reviewer: Rev
     dao,
     proposer ? lowerHex(proposer) : undefined,
   );
-  const ofCondition = plan.lacksCondition ? [`${CONDITION_MISSING} ${WAYS_OUT}`] : [];
+  const ofCondition = plan.lacksCondition ? [`${CONDITION_MISSING} ${listWaysOut(options)}`] : [];
   const review = warnOfOverlaps(addOwnWords(told, plan.names, ofCondition), await listOpenSettings(dao));
 
   return { dao, plan, draft, review, reverts, lacksOnlyGuards };
@@ -107,8 +115,9 @@ async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<
 }
 
 /** Without a key, the way out is a file with the transaction that creates the contract. */
-async function askForCondition({ out, safe }: ProposeOptions, dao: Dao, chainId: number): Promise<string> {
-  const refusal = `${CONDITION_MISSING} No proposal was written or sent. ${WAYS_OUT}`;
+async function askForCondition(options: ProposeOptions, dao: Dao, chainId: number): Promise<string> {
+  const { out, safe } = options;
+  const refusal = `${CONDITION_MISSING} No proposal was written or sent. ${listWaysOut(options)}`;
   if (out === undefined || !(await canCreateCondition(dao.at))) return refusal;
 
   const path = join(out, CREATION_FILE);
@@ -120,7 +129,7 @@ async function askForCondition({ out, safe }: ProposeOptions, dao: Dao, chainId:
     chainId,
     now: Date.now(),
   });
-  mkdirSync(out, { recursive: true });
+  clearFolder(out);
   writeFileSync(path, `${JSON.stringify(batch, null, 2)}\n`);
 
   return `${refusal} Or send the transaction in ${path} from any account, or with Safe's Transaction Builder, and run this again.`;
@@ -171,6 +180,12 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
   }
 }
 
+/** No file of an earlier run may pass for a part of this one. Each was claimed as ours at the start. */
+function clearFolder(folder: string): void {
+  mkdirSync(folder, { recursive: true });
+  for (const name of [...FILES, CREATION_FILE]) rmSync(join(folder, name), { force: true });
+}
+
 interface Written {
   readonly draft: Draft;
   readonly review: Review;
@@ -200,7 +215,7 @@ function write(folder: string, { draft, review, propose, dao, chainId, safe }: W
       now: Date.now(),
     });
   const texts = [`<!-- ${MARK} -->\n\n${asMarkdown(review)}`, calls, batch];
-  mkdirSync(folder, { recursive: true });
+  clearFolder(folder);
   return FILES.flatMap((name, i) => {
     const [path, text] = [join(folder, name), texts[i]];
     if (text === undefined) return [];

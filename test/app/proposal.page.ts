@@ -2,10 +2,11 @@ import { expect } from "chai";
 import type { Page } from "playwright-core";
 import type { PageState, VoteState } from "../../committee/page/types.ts";
 import { compileFor } from "../../scripts/command-line/compile-for.ts";
+import { ensureCreate2Factory } from "../../scripts/planning/create2-factory.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 import type { GovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
 import { aLendingDao } from "./aLendingDao.ts";
-import { says, textOf, visit } from "./browser.ts";
+import { expectUsable, says, textOf, visit } from "./browser.ts";
 
 const PATIENCE_MS = 30_000;
 
@@ -81,5 +82,47 @@ describe("A proposal, from its file to the market", function () {
       await sees("Passed and executed");
     });
     expect(await world.ltvNow()).to.equal(81_00n);
+  });
+
+  it("gets the contract that checks its unnamed values from a button, which a second tab does not create again", async () => {
+    const { whale } = world.dao;
+    await ensureCreate2Factory(whale);
+    committee ??= await world.startNodes();
+    const node = `http://${committee.nodes.get(0)!.pageAddress!}`;
+    await world.passTo(await world.dao.time.latest());
+
+    async function draft(page: Page): Promise<void> {
+      const main = page.getByRole("main");
+      await page.getByRole("link", { name: "New proposal" }).first().click();
+      await main.getByLabel("Kind of change").selectOption("Change a ratio or a cap");
+      for (const [name, hasText] of Object.entries({ Asset: "WETH", Term: "liquidation bonus" })) {
+        const select = main.getByRole("combobox", { name, exact: true });
+        await select.selectOption(await select.locator("option", { hasText }).first().elementHandle());
+      }
+      await main.getByLabel("New value").fill("6");
+      await page.getByRole("button", { name: "Add to the draft" }).click();
+      await main.getByLabel("Title").fill("Raise the bonus of WETH");
+
+      await page.getByRole("button", { name: /^Preview/ }).click();
+      await says(page, "Anybody can create it", PATIENCE_MS);
+    }
+
+    async function create(page: Page): Promise<void> {
+      await page.getByRole("button", { name: "Create the contract" }).click();
+      await says(page, "Takes effect only while", 2 * PATIENCE_MS);
+    }
+
+    const nonce = await whale.getNonce();
+    await visit({ node, path: "votes", prepare: connect }, async (second) => {
+      await draft(second);
+      await visit({ node, path: "votes", prepare: connect }, async (first) => {
+        await draft(first);
+        await expectUsable(first);
+        await create(first);
+      });
+      await create(second);
+    });
+
+    expect(await whale.getNonce()).to.equal(nonce + 1);
   });
 });

@@ -4,6 +4,7 @@ import type { Draft } from "../../proposal-drafts/draft.ts";
 import {
   CONDITION_CREATION,
   CONDITION_MISSING,
+  SHARED_CONDITION,
   canCreateCondition,
 } from "../../proposal-drafts/unnamed-values.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
@@ -109,13 +110,13 @@ export async function previewForm(
 async function askForCondition({ at }: Dao): Promise<Offer> {
   const isOffered = await canCreateCondition(at);
   const wayOut = isOffered
-    ? "Anybody can create it, once for all users. Then preview again."
+    ? "Anybody can create it, once for all users."
     : "Use the command propose with --send, which creates it.";
 
   return {
     transaction: null,
     failure: `${CONDITION_MISSING} ${wayOut}`,
-    ...(isOffered && { creation: CONDITION_CREATION }),
+    ...(isOffered && { creation: { ...CONDITION_CREATION, creates: SHARED_CONDITION } }),
   };
 }
 

@@ -72,7 +72,7 @@ export interface Preview {
   /** Why the calls would not do what the draft says. */
   readonly failure: string | null;
   /** Mends `failure`, by creating the contract that keeps the calls from writing an old value. */
-  readonly creation?: { readonly to: Hex; readonly data: Hex };
+  readonly creation?: { readonly to: Hex; readonly data: Hex; readonly creates: Hex };
   /** Why the governor would not take it from the account. Absent where none was named. */
   readonly refusal?: string | null;
   /** As they stand now. Null where the governor does not tell its quorum. */

@@ -53,16 +53,20 @@ describe("What review and propose tell", function () {
   it("writes no proposal that could undo a later change, but the transaction that mends that", async () => {
     const { aave, weth, folder, connection } = dao;
     const [admin] = await connection.ethers.getSigners();
-    const write = () => dao.propose("WETH's liquidation bonus to 6 %", "--out", "bonus");
+    const write = (...more: string[]) =>
+      dao.propose("WETH's liquidation bonus to 6 %", "--out", "bonus", ...more);
     const readJson = (name: string): unknown => JSON.parse(readFileSync(join(folder, "bonus", name), "utf8"));
 
+    await dao.propose(`pay 100 USDC to ${PAYEE}`, "--out", "bonus");
     await connection.networkHelpers.setCode(CREATE2_FACTORY, "0x");
-    const withoutFactory = await write();
+    const withoutFactory = await write("--condition", dao.timelock);
     await connection.networkHelpers.setCode(CREATE2_FACTORY, CREATE2_FACTORY_CODE);
     const withFactory = await write();
 
     expect([withoutFactory.code, withFactory.code]).to.deep.equal([1, 1]);
-    expect(withoutFactory.stderr).to.contain("with --condition").and.not.contain("create-condition.json");
+    expect(withoutFactory.stderr)
+      .to.contain("is no ScoreCondition of this release")
+      .and.not.contain("create-condition.json");
     expect(withFactory.stderr).to.contain("create-condition.json");
     expect(existsSync(join(folder, "bonus/calls.json"))).to.equal(false);
 
