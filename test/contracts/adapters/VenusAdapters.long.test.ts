@@ -69,6 +69,30 @@ for (const kind of VENUS_KINDS) {
     }
     const load = () => networkHelpers.loadFixture(withAdapters);
 
+    it("change one ratio and keep the other, for an account that may set both", async () => {
+      const { pool, weth, stranger, collateral, permit } = await load();
+      const edit = (factor: bigint, threshold: bigint) =>
+        collateral.connect(stranger).editRatios(pool.address, weth.address, factor, threshold);
+      const readRatios = async (): Promise<bigint[]> => {
+        const { parameters } = await collateral.collateralState(pool.address, weth.asset);
+        return [parameters.ltvBps, parameters.liquidationThresholdBps];
+      };
+      const [, threshold] = await readRatios();
+
+      await expect(edit(parseEther("0.5"), MaxUint256))
+        .to.be.revertedWithCustomError(collateral, "EditRefused")
+        .withArgs(pool.address, stranger);
+
+      await permit(stranger, [SET_FACTOR]);
+      expect(await collateral.mayEdit(stranger, stranger)).to.equal(false);
+
+      await edit(parseEther("0.5"), MaxUint256);
+      expect(await readRatios()).to.deep.equal([50_00n, threshold]);
+
+      await edit(MaxUint256, parseEther("0.9"));
+      expect(await readRatios()).to.deep.equal([50_00n, 90_00n]);
+    });
+
     it("lower a collateral factor, which liquidates nobody but locks the collateral of a loan above it", async () => {
       const { pool, weth, usdc, borrower, lender, collateral } = await load();
       const { parameters } = await collateral.collateralState(pool.address, weth.asset);
