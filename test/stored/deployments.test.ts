@@ -1,4 +1,4 @@
-// The parameters are the examples of their releases. A record of 0.2.0 had the keys that are picked below, and no others.
+// The files of 0.3.0 come from its trial on a local chain. The older parameters are the examples of their releases.
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -51,13 +51,14 @@ describe("The stored files of a deployment", () => {
     expect(() => readCount({ ...filled, version: 3 })).to.throw("this release reads version 2");
   });
 
-  it("open as a record with only the keys of 0.2.0, for deploy and for config", () => {
-    const { chainId, deployer, fromBlock, markets, contracts } = read("0.9.0/deployment.json");
-    const record = { chainId, deployer, fromBlock, markets, contracts };
-    save("deployment.json", record);
+  it("open as the record of 0.3.0 for deploy and for config, and as its parameters", () => {
+    const stored = read("0.3.0/deployment.json");
+    const record = readRecord(join(import.meta.dirname, "0.3.0"), 31_337)!;
+    const { members, tokens } = readNetworkParameters(join(import.meta.dirname, "0.3.0/parameters.json"));
 
-    expect(readRecord(folder, 31_337)?.contracts).to.have.keys(Object.keys(contracts!));
-    expect(deploymentSchema.parse(record).historyMarkets).to.deep.equal([]);
+    expect(record.contracts).to.have.keys(Object.keys(stored["contracts"]!));
+    expect(deploymentSchema.parse(stored).historyMarkets).to.deep.equal([]);
+    expect([members.length, tokens["WETH"]]).to.deep.equal([4, record.markets?.["WETH"]?.asset]);
   });
 
   it("open as a record whose contracts have other names today, also in its replacements", () => {
