@@ -12,7 +12,7 @@ import { readEvents } from "../simulation/events.ts";
 import { readLoans } from "../simulation/loans.ts";
 import type { BookReader } from "../simulation/loans.ts";
 import { isUnknown } from "../effects/unread.ts";
-import { describePools, findMarkets } from "../simulation/markets.ts";
+import { addPriceSources, describePools, findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, SimulatingReader } from "../simulation/run.ts";
 import { readTwins } from "../simulation/twins.ts";
@@ -186,10 +186,14 @@ async function simulate(
     ...called.flatMap(({ target, to, money }) => [target, to, money?.from ?? null]),
     ...changes.map(({ target }) => target),
   ];
+  // Only an unknown call is weighed by them.
+  const seen = here.some(isUnknown)
+    ? await Promise.all(markets.map((one) => addPriceSources(one, run.before)))
+    : markets;
   const outcome = {
     reverts: run.reverts,
     skipped: [...run.skipped],
-    ...filled({ unmet: [...run.unmet], pools: describePools(markets, pools, new Set(concerned)) }),
+    ...filled({ unmet: [...run.unmet], pools: describePools(seen, pools, new Set(concerned)) }),
   };
   if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
   const paid = unique(

@@ -46,6 +46,7 @@ export const INTERFACES = {
     withdrawReserves(address to, uint256 units); recall(address token, uint256 amount)
     withdrawTreasuryBEP20(address token, uint256 amount, address to); withdrawTreasuryBNB(uint256 native, address to)
     withdrawTreasuryToken(address token, uint256 amount, address to); withdrawTreasuryNative(uint256 native, address to)
+    _grantXVS(address to, uint256 units)
     _grantComp(address to, uint256 comp); _setContributorCompSpeed(address to, uint256 compPerBlock)
     collectProtocol(address to, uint128, uint128); collectProtocolFees(address to, address token, uint256 amount)`,
   /** The target takes the amount from the caller, by an allowance. */
@@ -261,6 +262,7 @@ export const INTERFACES = {
     redeem(uint256 n) | redeems {n} units of {target} for the caller
     redeemUnderlying(uint256 n) | withdraws {n} units from {target} for the caller
     repayBorrowBehalf(address who, uint256 units) | repays {units} units of the loan of {who} in {target}
+    claimVenus(address who) | pays {who} the XVS that it has earned
     claimComp(address who) | pays {who} the COMP that it has earned
     accrueInterest() | adds the interest of {target} up to now
     acceptAdmin() | takes over {target} as its admin

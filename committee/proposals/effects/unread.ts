@@ -1,5 +1,5 @@
+import { MaxUint256 } from "ethers";
 import type { Hex } from "../../lib/hex.ts";
-import { addressesIn } from "../decode/arguments.ts";
 import { hasNoCode } from "../decode/calls.ts";
 import type { DecodedCall, Problem } from "../decode/calls.ts";
 import { callByName } from "../decode/show.ts";
@@ -43,7 +43,7 @@ export function unreadIn(
   if (!isUnknown(call) || guessed.has(call)) return faults;
 
   const risk = mayPlantCode(call, snapshot)
-    ? ", which may give a pool unknown code or an unknown price source"
+    ? ", and nothing shows that this gives no pool unknown code or an unknown price source"
     : "";
   const sentence = `${callByName(call, snapshot.published)}${call.isRemote ? ", on another chain" : risk}`;
   return [...faults, { ...base, sentence, severity: weighUnknown(call, snapshot) }];
@@ -60,20 +60,33 @@ function handsBytesToNewCode({ known, args, inner }: DecodedCall): boolean {
 export const isUnknown = (call: DecodedCall): boolean =>
   call.known === null && call.selector !== null && !hasNoCode(call);
 
-/**
- * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
- * function counts as one on a pool's oracle, and on any other part if it names an address that is not the pool's or the DAO's.
- */
-function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
-  const pools = isRemote ? [] : (snapshot.simulation?.pools ?? []);
+/** A smaller number is no address, because nobody can search for one that begins with ten zero bytes. */
+const LEAST_ADDRESS = 2n ** 80n;
 
-  return pools.some(({ parts, tokens, oracles }) => {
-    const isStrange = (one: Hex): boolean =>
-      !parts.includes(one) && !tokens.includes(one) && !isOwn(one, snapshot);
+/** Whether each word of the arguments is a small number, the largest one, or one of these addresses. */
+const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolean =>
+  (body?.slice(2).match(/.{1,64}/g) ?? []).every((word) => {
+    const value = BigInt(`0x${word}`);
 
     return (
-      oracles?.includes(target) === true || (parts.includes(target) && addressesIn(body).some(isStrange))
+      value < LEAST_ADDRESS || value === MaxUint256 || (value < 2n ** 160n && isKnown(`0x${word.slice(-40)}`))
     );
+  });
+
+/**
+ * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
+ * function counts as one on a pool's oracle or price source. On its other contracts it does unless it provably names no stranger.
+ * Where the calls revert, which a stranger's code can choose, nothing shows which contracts are the pool's.
+ */
+function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
+  const { pools = [], reverts = null } = isRemote ? {} : (snapshot.simulation ?? {});
+
+  return pools.some(({ isWatched, parts, tokens, markets = [], oracles = [] }) => {
+    const isOfPool = parts.includes(target) || markets.includes(target) || (isWatched && reverts !== null);
+    const isKnown = (one: Hex): boolean =>
+      parts.includes(one) || tokens.includes(one) || isOwn(one, snapshot);
+
+    return oracles.includes(target) || (isOfPool && !namesOnly(body, isKnown));
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Hex } from "../../lib/hex.ts";
-import type { Ask, FindTerms, PoolTerms, Question } from "../../pool/probes.ts";
+import type { Ask, FindTerms, PoolTerms, Probe, Question } from "../../pool/probes.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
+import { toAddress } from "../effects/observed.ts";
 import type { SeenPool } from "../snapshot.ts";
 
 /** Puts the questions that are asked at one moment into one request. */
@@ -29,6 +30,26 @@ export const findMarkets: FindTerms = async (contracts, sides, codeOf) => {
 
   return (await Promise.all(finders.map((find) => find(contracts, shared, codeOf)))).flat();
 };
+
+export const isOfPriceSource = ({ fields }: Probe): boolean =>
+  fields.some(({ what }) => what === "price source");
+
+/** Those that the pool names. */
+export async function readPriceSources({ probes }: PoolTerms, ask: Ask): Promise<Hex[]> {
+  const sources = probes.filter(isOfPriceSource);
+  const answers = await ask(sources);
+
+  return sources.flatMap(({ fields }, place) => {
+    const feed = fields.find(({ what }) => what === "price source")?.read(answers[place] ?? null);
+    return feed ? toAddress(feed) : [];
+  });
+}
+
+/** The same pool, whose price sources count as its oracles. */
+export const addPriceSources = async (terms: PoolTerms, ask: Ask): Promise<PoolTerms> => ({
+  ...terms,
+  oracles: [...new Set([...(terms.oracles ?? []), ...(await readPriceSources(terms, ask))])],
+});
 
 export const describePools = (
   found: readonly PoolTerms[],

@@ -8,8 +8,9 @@ import { readAddressAt, readCodeAt } from "../chain/code.ts";
 import { mapInChunks } from "../chain/votes.ts";
 import type { AbiValue } from "../decode/arguments.ts";
 import type { Effect } from "../effects/called.ts";
-import { effectOfChange, isListing, toAddress } from "../effects/observed.ts";
+import { effectOfChange, isListing } from "../effects/observed.ts";
 import type { Change, Simulation } from "../snapshot.ts";
+import { isOfPriceSource, readPriceSources } from "./markets.ts";
 import type { Run, SimulatingReader } from "./run.ts";
 import { SLOTS } from "./watch.ts";
 
@@ -90,23 +91,21 @@ async function findLikeReserves(
  */
 async function findKnownFeeds(
   fresh: readonly Pick<Effect, "to" | "subject">[],
-  { probes }: PoolTerms,
+  terms: PoolTerms,
   run: Run,
 ): Promise<Hex[]> {
   if (fresh.length === 0) return [];
 
-  const sources = probes.filter(({ fields }) => fields.some(({ what }) => what === "price source"));
-  const answers = await run.before(sources);
-  const feeds = sources.flatMap(({ fields }, place) => {
-    const feed = fields.find(({ what }) => what === "price source")?.read(answers[place] ?? null);
-    return feed ? toAddress(feed) : [];
-  });
+  const { probes } = terms;
+  const feeds = await readPriceSources(terms, run.before);
 
   const unknown = fresh.flatMap(({ to, subject }) => {
     const isOracle = ({ target, fields }: Probe): boolean =>
       fields.some((field) => field.subject === subject && field.target === target && target === to);
 
-    return to === null || feeds.includes(to) || (sources.length === 0 && probes.some(isOracle)) ? [] : to;
+    return to === null || feeds.includes(to) || (!probes.some(isOfPriceSource) && probes.some(isOracle))
+      ? []
+      : to;
   });
 
   return fresh.flatMap(({ to }) => (to === null || unknown.includes(to) ? [] : to));

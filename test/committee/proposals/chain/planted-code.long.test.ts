@@ -1,6 +1,16 @@
 // However a pool comes to run or read a stranger's code, the proposal is Strict.
 import { expect } from "chai";
-import { Contract, ContractFactory, FunctionFragment, ZeroHash, parseEther, zeroPadValue } from "ethers";
+import {
+  Contract,
+  ContractFactory,
+  FunctionFragment,
+  ZeroHash,
+  concat,
+  parseEther,
+  toBeHex,
+  zeroPadBytes,
+  zeroPadValue,
+} from "ethers";
 import { decodeActions } from "../../../../committee/proposals/decode/calls.ts";
 import { isUnknown } from "../../../../committee/proposals/effects/unread.ts";
 import { SLOTS } from "../../../../committee/proposals/simulation/watch.ts";
@@ -73,7 +83,40 @@ describe("A proposal that plants unknown code", function () {
       ]);
 
       expect(told.class).to.equal("Strict");
-      expect(told.does.join()).to.contain("may give a pool unknown code");
+      expect(told.does.join()).to.contain("gives no pool unknown code");
+    });
+
+    it("is Strict wherever in its arguments an address could hide", async () => {
+      const hiding = [
+        ["setLens(address)", toBeHex(2n ** 80n, 20)],
+        ["setLens(bytes32)", zeroPadBytes(strange, 32)],
+        ["setLens(bytes)", concat([toBeHex(0, 22), strange])],
+      ] as const;
+
+      for (const [signature, argument] of hiding)
+        expect(
+          (await world.review([act(world.pool.address, signature, argument)])).class,
+          signature,
+        ).to.equal("Strict");
+    });
+
+    it("is Strict on any contract where the proposal reverts, which a stranger's code can choose", async () => {
+      const registry = await aStrangersOldCode(world);
+      const listing = [act(registry, "addMarket(address)", strange)];
+      const reverting = await world.review(listing);
+
+      await world.connection.networkHelpers.setCode(registry, "0x00");
+      const idle = await world.review([act(registry, "addMarkets(address)", strange)]);
+
+      expect([reverting.class, idle.class]).to.deep.equal(["Strict", "Elevated"]);
+    });
+
+    it("is not Strict with a grant of XVS, which names a stranger too", async () => {
+      const told = await world.review([
+        act(world.pool.address, "_grantXVS(address,uint256)", world.opponent.address, 0),
+      ]);
+
+      expect(told.class).not.to.equal("Strict");
     });
 
     it("is only Elevated with an unknown function that names the pool's own market", async () => {
@@ -114,6 +157,22 @@ describe("A proposal that plants unknown code", function () {
 
     expect([told.class, told.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
     expect(told.does.join()).to.contain("nothing shows that the pool does not run or read that contract");
+  });
+
+  it("is Strict with an unknown function of Aave's tokens and price sources, even if the call goes through", async () => {
+    const world = await aDaoOverAave();
+    const { pool, oracle, tokens } = world.aave;
+    const strange = await aStrangersOldCode(world);
+
+    for (const target of [
+      await pool.getReserveAToken(tokens["LINK"]!),
+      await oracle.getSourceOfAsset(tokens["LINK"]!),
+    ]) {
+      await world.connection.networkHelpers.setCode(target, "0x00");
+      const told = await world.review([act(target, "setController(address)", strange)]);
+
+      expect([told.class, told.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
+    }
   });
 
   it("is Strict behind a price source of Aave that is a proxy", async () => {

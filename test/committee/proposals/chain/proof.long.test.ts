@@ -120,7 +120,7 @@ describe("A proposal that names a stranger's feed behind Venus's oracle", () => 
 
       expect(await readPrice()).to.equal(100n * price);
       expect(told.class).to.equal("Strict");
-      expect(told.does.join()).to.contain("may give a pool unknown code or an unknown price source");
+      expect(told.does.join()).to.contain("gives no pool unknown code or an unknown price source");
     });
 });
 
