@@ -10,8 +10,12 @@ import { describePast } from "./turnout-table.ts";
 
 const FILE = "dao-past.json";
 
-/** `subject` says which installation the text is for. Null stands for any. */
-const storedSchema = z.object({ subject: z.string().nullable(), text: z.string() });
+/** `subject` says which installation the text is for, and `search` what was read for it. Either may be left open. */
+const storedSchema = z.object({
+  subject: z.string().nullable(),
+  search: z.string().optional(),
+  text: z.string(),
+});
 
 /** For a deployment on which nobody votes, such as a rehearsal's: `deploy` then spends no request on the past. */
 export function skipPast(folder: string): void {
@@ -30,12 +34,14 @@ export async function findPastSection(
   const file = join(folder, FILE);
   const { settings, limits } = input.terms;
   const subject = [installation, ...Object.values(settings), ...Object.values(limits)].join(" ");
+  const search = [input.fromBlock, input.roundLength, ...(input.dao.pools ?? [])].join(" ");
 
   const stored = existsSync(file) ? storedSchema.safeParse(readJsonFile(file).json).data : undefined;
-  if (stored !== undefined && (stored.subject ?? subject) === subject) return stored.text;
+  if (stored !== undefined && (stored.subject ?? subject) === subject && (stored.search ?? search) === search)
+    return stored.text;
 
   const text = `## The DAO's past under these terms\n\n${describePast(await readPast(input), input.terms)}`;
-  writeJson(file, { subject, text });
+  writeJson(file, { subject, search, text });
   process.stdout.write(
     `\n${text}\n\nThe proposal has this section, and ${file} keeps it. Delete that file to read the past again.\n`,
   );

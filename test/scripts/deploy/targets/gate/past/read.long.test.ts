@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
 import { parseEther, toQuantity } from "ethers";
 import { network } from "hardhat";
@@ -10,6 +13,7 @@ import { openChain } from "../../../../../../scripts/planning/chain.ts";
 import { readExistingDao } from "../../../../../../scripts/deploy/targets/gate/dao/check-governor.ts";
 import { readPast } from "../../../../../../scripts/deploy/targets/gate/past/read.ts";
 import { REQUEST_LIMITS } from "../../../../../../scripts/deploy/targets/gate/past/request-limit.ts";
+import { findPastSection } from "../../../../../../scripts/deploy/targets/gate/past/section.ts";
 import { isShortAs, judge } from "../../../../../../scripts/deploy/targets/gate/past/verdict.ts";
 import { describePast } from "../../../../../../scripts/deploy/targets/gate/past/turnout-table.ts";
 import { Plan } from "../../../../../../scripts/planning/plan.ts";
@@ -60,7 +64,7 @@ async function read(
   const past = (await readPast(input, limits))!;
   const verdicts = past.proposals.map((one) => judge(one, terms));
 
-  return { ...past, terms, requests, verdicts, text: describePast(past, terms) };
+  return { ...past, input, terms, requests, verdicts, text: describePast(past, terms) };
 }
 
 async function execute(dao: ExistingDao, proposal: DaoProposal): Promise<void> {
@@ -197,6 +201,26 @@ describe("readPast", function () {
 
     expect(proposals.map(({ riskClass }) => riskClass)).to.deep.equal(["Strict", "Elevated"]);
     expect(text).to.contain("No scored proposal can be Low under these terms");
+  });
+
+  it("is read again for the installing proposal once fromBlock is corrected, and only then", async () => {
+    const { connection, dao } = await aDaoWithAPast(KIND);
+    const [grant] = await dao.governor.queryFilter(dao.governor.filters.ProposalCreated());
+    const { input } = await read(connection, dao);
+    const folder = mkdtempSync(join(tmpdir(), "breakwater-past-"));
+    const findSection = (fromBlock: number): Promise<string> =>
+      findPastSection(folder, { ...input, fromBlock }, "gate");
+
+    const [late, corrected] = [await findSection(grant!.blockNumber), await findSection(0)];
+    await connection.networkHelpers.mine();
+    const again = await findSection(0);
+    rmSync(folder, { recursive: true });
+
+    expect([late, corrected].map((text) => /stopped \d of 2/.exec(text)?.[0])).to.deep.equal([
+      "stopped 2 of 2",
+      "stopped 1 of 2",
+    ]);
+    expect(again).to.equal(corrected);
   });
 
   it("gives no verdict where the endpoint drops old events without an error", async () => {
