@@ -1,5 +1,5 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
 import { callsFor } from "../../committee/proposal-drafts/calls.ts";
@@ -118,7 +118,10 @@ async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<
 async function askForCondition(options: ProposeOptions, dao: Dao, chainId: number): Promise<string> {
   const { out, safe } = options;
   const refusal = `${CONDITION_MISSING} No proposal was written or sent. ${listWaysOut(options)}`;
-  if (out === undefined || !(await canCreateCondition(dao.at))) return refusal;
+  if (out === undefined) return refusal;
+
+  clearFolder(out, options.calls);
+  if (!(await canCreateCondition(dao.at))) return refusal;
 
   const path = join(out, CREATION_FILE);
   const description = "Create a TermsCondition";
@@ -129,7 +132,6 @@ async function askForCondition(options: ProposeOptions, dao: Dao, chainId: numbe
     chainId,
     now: Date.now(),
   });
-  clearFolder(out);
   writeFileSync(path, `${JSON.stringify(batch, null, 2)}\n`);
 
   return `${refusal} Or send the transaction in ${path} from any account, or with Safe's Transaction Builder, and run this again.`;
@@ -181,9 +183,10 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
 }
 
 /** No file of an earlier run may pass for a part of this one. Each was claimed as ours at the start. */
-function clearFolder(folder: string): void {
+function clearFolder(folder: string, input = ""): void {
   mkdirSync(folder, { recursive: true });
-  for (const name of [...FILES, CREATION_FILE]) rmSync(join(folder, name), { force: true });
+  for (const path of [...FILES, CREATION_FILE].map((name) => resolve(folder, name)))
+    if (path !== resolve(input)) rmSync(path, { force: true });
 }
 
 interface Written {
