@@ -113,7 +113,9 @@ describe("Venus with pivots, on a chain like BNB Chain behind a free endpoint", 
     );
 
     expect(code, stderr).to.equal(0);
-    expect(stderr).to.match(/The endpoint keeps old state[^]*up to 2,000 requests[^]*5 listed accounts/);
+    expect(stderr).to.match(
+      /The endpoint keeps old state[^]*A pool takes about [\d,]+ requests[^]*5 listed accounts/,
+    );
     expect(stderr).to.contain("It leaves out");
     expect(stdout).to.not.match(/opened its own|of the pool's debt/);
   });
