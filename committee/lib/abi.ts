@@ -128,6 +128,12 @@ export const guardianAbi = new Abi([
   "function trigger(bytes32[] marketIds)",
 ]);
 
+export const boundAbi = new Abi([
+  "function boundedFeed() view returns (address)",
+  "function status() view returns ((int256 raw, int256 answer, uint256 floor, uint256 ceiling, uint256 rate, uint256 line, uint8 idle))",
+  "function terms() view returns ((address feed, address base, bool isPricedByRate, (uint96 start, uint40 since, uint16 growthBps) line, (address source, bytes4 selector, uint256 argument, uint8 decimals) rate, (address feed, bool isInCoins, uint32 maxAge, address sequencer) witness))",
+]);
+
 export const pauseAdapterAbi = new Abi([
   "function rungOf(address target, address asset) view returns (uint8)",
   "function supportedRungs(address target, address asset) view returns (uint8 rungs)",

@@ -61,6 +61,14 @@ export const SCOPES: readonly Scope[] = [
     guarantees: /^T/,
   },
   {
+    name: "bounds",
+    purpose: "bounds on the prices of wrappers and stablecoins",
+    contracts: "feeds/PriceBound",
+    deployedBy: "with `bounds`",
+    tests: ["*/{PriceBound,price-bounds,deployBounds}"],
+    guarantees: /^B/,
+  },
+  {
     name: "deleverager",
     purpose: "repays a part of loans on Aave",
     contracts: "Deleverager",
@@ -140,7 +148,7 @@ export const SCOPES: readonly Scope[] = [
     contracts: "{liquidity/*,simulation/FundsRehearsal}",
     deployedBy: "with `incentives` and `treasury`; not the other three",
     tests: [
-      "*/{*IncentiveGate,CoverPool,EdgeRows,Premium,ScoreFee.,ScoreFeeHook,ScoreGate,ScoreReader,StakingRewardsGate,Treasury}",
+      "*/{*IncentiveGate,CoverPool,EdgeRows,FundsRehearsal,Premium,ScoreFee.,ScoreFeeHook,ScoreGate,ScoreReader,StakingRewardsGate,Treasury}",
       "integration/{coverFights,gatedVault,treasury}",
     ],
     guarantees: /^R(?:9|10)$/,

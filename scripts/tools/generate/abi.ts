@@ -40,6 +40,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "PauseGuardian",
     "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
   ],
+  ["boundAbi", "IPriceBound", "boundedFeed status terms"],
   ["pauseAdapterAbi", "IPauseAdapter", "rungOf supportedRungs"],
   ["lendingPauseAbi", "AaveV3PauseAdapter", "lentIds"],
   [

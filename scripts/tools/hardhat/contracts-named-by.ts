@@ -12,7 +12,8 @@ const NAME = /"([A-Z]\w+)"/g;
 const GOVERNANCE =
   "RiskGatedGovernor|RiskCanceller|SeatCanceller|GuardianSeat|ProposalOracle|ScoreCondition|TermsCondition";
 const OTHER_PROTOCOLS = "Comet.*|CompoundV2.*|Venus.*|.*Morpho.*";
-const UNUSED_HOOKS = "TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer|AaveIncentiveGate|StakingRewardsGate";
+const UNUSED_HOOKS =
+  "PriceBound|TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer|AaveIncentiveGate|StakingRewardsGate";
 
 /**
  * The deployment's code names every contract that it can deploy. These are the ones that a program never asks it for. CI

@@ -79,6 +79,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
+    "PriceBound._bound": "Zero stands for no ceiling, and is no amount.",
+    "PriceBound._findBounds": "It compares an enum, and a rate with the zero that stands for none.",
+    "PriceBound._requireFit": "It compares an enum.",
+    "PriceBound._requireNearLine": "Zero stands for a source that has failed.",
     "FundsRehearsal.move": "Asks whether a deposit has given any shares.",
     "TestCommittee.submit": "It tests one bit of a mask.",
     "CancellerRules._requireShort": "Compares a risk class, an enumeration.",
@@ -233,6 +237,10 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "PriceBound.status": "The feed's age is for the pool to judge.",
+    "PriceBound.requireSamePrice": "It compares prices, whatever their age.",
+    "PriceBound._requireFit": "Only the time shows that an uptime feed answers.",
+    "PriceBound._readWitness": "A price has no use for the start of its round.",
     "FundsRehearsal.redeem, FundsRehearsal.setRate": "It measures the effect, and trusts no result.",
     "MetaMorphoLossFeed._noteRemovable": "Of a market's configuration, only the time of its removal counts.",
     "CompoundV2Interest._hasTimestamp, CompoundV2PauseAdapter._isWoundDown, CompoundV2PauseAdapter.isFreezeUndone, VenusCollateralAdapter._readRatios, VenusCollateralAdapter.eModesOf, VenusPauseAdapter.isFreezeUndone, VenusSwitches.backsLoans":
@@ -310,6 +318,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
     "VaultMove._exchange": "What a vault says that it gave is not believed: balances are.",
   },
   "low-level-calls": {
+    "PriceSource._ask": "A source that fails must only take bounds away.",
     "TermsCondition.requireUnchanged": "It asks any view of any contract, and reverts without an answer.",
     "CompoundV2PauseAdapter._isWoundDown, PauseGuardian._ask": "Asks whether a contract has the function.",
     "GovernorRehearsal.rehearse": "A step that fails is part of the result.",
