@@ -77,6 +77,7 @@ export const subjectOf = ({ chainId, pool, asset, rule, restriction, check, prop
 const ENDS: readonly string[] = [
   "tripwire.cleared",
   "tripwire.sighted",
+  "bound.ended",
   "restriction.ended",
   "check.recovered",
 ];

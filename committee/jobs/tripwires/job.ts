@@ -5,6 +5,7 @@ import type { HealthCheck } from "../../lib/http-server.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Actor, ActorParts } from "./actor.ts";
 import { Alerts } from "./alerts.ts";
+import { BoundAlerts } from "./bound-alerts.ts";
 import { Job } from "../../lib/job.ts";
 import { UnknownPoolError } from "./listings.ts";
 import type { Outbox } from "../../alerts/outbox.ts";
@@ -51,6 +52,7 @@ export class TripwireJob {
   readonly #stop = new AbortController();
   readonly #posts = new Map<Hex, Post>();
   readonly #alerts: Alerts;
+  readonly #bounds: BoundAlerts;
   readonly #outflows: OutflowAlerts | null;
   readonly #actor: Actor | null;
   readonly #started = Promise.withResolvers<undefined>();
@@ -61,6 +63,7 @@ export class TripwireJob {
     this.#deps = { ...deps, signal };
     this.#config = config;
     this.#alerts = new Alerts(this.#deps);
+    this.#bounds = new BoundAlerts(this.outbox, deps.log);
     const { mode, ...limits } = config.tripwires.outflow ?? {};
     this.#outflows =
       mode === "off" ? null : new OutflowAlerts({ ...this.#deps, outbox: this.outbox }, limits);
@@ -259,6 +262,7 @@ export class TripwireJob {
     const findings = (await this.#actor?.answer(watcher, head)) ?? watcher.findings();
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
     this.#alerts.followGaps(watcher, findings);
+    this.#bounds.follow(pool, watcher.bounds, now);
     this.#alerts.sighted({ pool });
     this.#noteBlindness(watcher, post, now);
     [post.head, post.problem, post.failures] = [head, null, 0];

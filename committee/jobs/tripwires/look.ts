@@ -2,6 +2,7 @@ import type { Hex } from "../../lib/hex.ts";
 import { MarketError } from "../../chain/chain-reader.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { askAround } from "./ask-around.ts";
+import type { NewsByAsset } from "./bounds.ts";
 import type { Quote, Side } from "./exchanges.ts";
 import { isRefusal, numberOf } from "../../pool/gauge.ts";
 import type { Answers, FeedGauge, Gauge } from "../../pool/gauge.ts";
@@ -27,6 +28,7 @@ export interface Look {
   /** Whether the sequencer is down, has just come back, or does not say: feeds may be behind then. */
   readonly isSettling: boolean;
   readonly figures: ReadonlyMap<Hex, Figures>;
+  readonly bounds: NewsByAsset;
   /** Whether a call has failed that the survey found to work. */
   readonly hasNewFailure: boolean;
 }
@@ -65,12 +67,15 @@ export async function look(
     return [asset, { ...read, sources: [...read.sources, ...(await Promise.all(exact))] }];
   };
   const figures = new Map(await Promise.all(assets.map(figuresOf)));
+  const bounds = new Map(
+    assets.flatMap(({ asset, bound }) => (bound ? [[asset, bound.read(answers, now)]] : [])),
+  );
   const hasNewFailure = failed.size > 0;
-  if (sequencer === undefined) return { block, isSettling: false, figures, hasNewFailure };
+  if (sequencer === undefined) return { block, isSettling: false, figures, bounds, hasNewFailure };
   const status = answers(sequencer);
   const [isUp, since] = [status?.answer === 0n, numberOf(status?.startedAt)];
   const isSettled = isUp && since > 0 && now - since > (plan.sequencer?.graceSeconds ?? 0);
-  return { block, isSettling: !isSettled, figures, hasNewFailure };
+  return { block, isSettling: !isSettled, figures, bounds, hasNewFailure };
 }
 
 /** All but the exchange pools. */

@@ -1,6 +1,6 @@
 import { id } from "ethers";
 import type { PoolConfig } from "../../config.ts";
-import { feedAbi } from "../../lib/abi.ts";
+import { boundAbi, feedAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Call, View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -12,6 +12,8 @@ import type { Listing, Listings } from "../../pool/protocol.ts";
 import type { ProtocolName } from "../../pool/protocols.ts";
 import { createNamer } from "../../pool/symbols.ts";
 import { askAround } from "./ask-around.ts";
+import { openBound } from "./bounds.ts";
+import type { WatchedBound } from "./bounds.ts";
 import { openQuote } from "./exchanges.ts";
 import type { Quote, Token } from "./exchanges.ts";
 import { addressAt, answerAt, ask, gaugeOf, openFeed, unitOf } from "../../pool/gauge.ts";
@@ -48,6 +50,8 @@ export interface Watched extends Pick<Listing, "shares" | "cash" | "hasSeveralMa
   readonly oracleCalls: readonly Call[];
   /** The feed or adapter that the pool asks, where it says so. */
   readonly feed: Hex | null;
+  /** Set where that is a `PriceBound`. */
+  readonly bound?: WatchedBound | undefined;
   readonly floor: number | undefined;
   readonly feeds: readonly FeedGauge[];
   readonly reference: FeedGauge | undefined;
@@ -91,11 +95,19 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
   const assets = await Promise.all(
     priced.map(async ([listing], i): Promise<Watched> => {
       const [token, symbol = ""] = [tokens[i] as Token, named[i]?.symbol ?? listing.symbol];
+      const name = /^[a-z\d][\w.+₮-]*$/i.test(symbol) ? symbol : listing.asset;
+      const [bound, floor] = await Promise.all([
+        openBound(listing.feed, name, at),
+        lentFeed === undefined ? readFloor(listing.feed, at) : undefined,
+      ]);
+
       return {
         ...listing,
-        oracleCalls: listings.assets[i]?.price.calls ?? [],
-        name: /^[a-z\d][\w.+₮-]*$/i.test(symbol) ? symbol : listing.asset,
-        floor: lentFeed === undefined ? await readFloor(listing.feed, at) : undefined,
+        // A bound's witness is no source of the pool's price, and so stays a reference price.
+        oracleCalls: bound ? [bound.feedCall] : (listings.assets[i]?.price.calls ?? []),
+        name,
+        bound,
+        floor,
         ...(await openSources(token, tokens, plan, at)),
       };
     }),
@@ -157,6 +169,7 @@ const callsOf = ({
   escrow,
   shares = [],
   cash,
+  bound,
 }: Watched): readonly Call[] =>
   [
     ...feeds,
@@ -167,6 +180,7 @@ const callsOf = ({
     backing,
     escrow,
     cash,
+    bound,
     ...shares.flatMap(({ price, supplied }) => [price, supplied]),
   ].flatMap((gauge) => gauge?.calls ?? []);
 
@@ -208,14 +222,15 @@ async function readToken(asset: Hex, price: number, at: PinnedReader): Promise<T
 async function readFloor(feed: Hex | null, at: PinnedReader, depth = 0): Promise<number | undefined> {
   if (feed === null || depth > DEEPEST) return undefined;
   const aggregator = (await addressAt(aggregatorAbi.at(feed).aggregator(), at)) ?? feed;
-  const [least, unit, inner] = await Promise.all([
+  const [least, unit, inner, bounded] = await Promise.all([
     answerAt(aggregatorAbi.at(aggregator).minAnswer(), at),
     unitOf(feed, at),
     // Aave's cap on a stablecoin.
     addressAt(aggregatorAbi.at(feed).ASSET_TO_USD_AGGREGATOR(), at),
+    addressAt(boundAbi.at(feed).boundedFeed(), at),
   ]);
   const floor = Number(least ?? 0n) / unit;
-  return floor > 0 ? floor : readFloor(inner, at, depth + 1);
+  return floor > 0 ? floor : readFloor(inner ?? bounded, at, depth + 1);
 }
 
 /** It stands where a feed would, in an order's evidence too. No contract has its address. */

@@ -7,6 +7,7 @@ import { Past } from "../../pool/past.ts";
 import { NO_STORE } from "../../pool/store.ts";
 import type { NoteStore } from "../../pool/store.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
+import type { NewsByAsset } from "./bounds.ts";
 import { LEAST_MOVED_USD, LEAST_REFERENCES, findCaution } from "./caution.ts";
 import { findEarlyGap, leastGapOf } from "./gap-limits.ts";
 import { History, PER_DOUBLING } from "./history.ts";
@@ -66,6 +67,8 @@ const LOOK_SECONDS = 120;
 export class Watcher {
   readonly plan: WatchPlan;
   survey: Survey;
+  /** Of the newest reading. */
+  bounds: NewsByAsset = new Map();
   readonly #deps: WatchDeps;
   readonly #trust: Trust;
   readonly #history: History;
@@ -260,6 +263,7 @@ export class Watcher {
           "Its backing is stale or cannot be read.",
         !this.#trust.isTraced(asset) &&
           "The endpoint did not run the pool's oracle, so only known adapters were searched for the named sources.",
+        ...(this.bounds.get(asset) ?? []).map(({ sentence }) => sentence),
         ...watched.faults,
         ...flaws.map(([source, flaw]) => {
           if (flaw !== "thin") return flaw !== null && flawInWords(flaw, source);
@@ -349,6 +353,7 @@ export class Watcher {
     await this.#trust.learn(seen, head, pin(head, this.#deps));
     const { judgements, readings } = readingsOf(seen, assets, this.plan, this.#trust);
     this.#judgements = judgements;
+    this.bounds = seen.bounds;
     this.#hasNewFailure = seen.hasNewFailure;
     return { block: seen.block, isSettling: seen.isSettling, readings };
   }
