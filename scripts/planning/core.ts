@@ -4,6 +4,7 @@ import type { ACLManager, PoolAddressesProvider, PoolInstance } from "../../type
 import { bondSpec } from "./bonds.ts";
 import type { AddressBySymbol, DeploymentParameters, MarketParameters } from "./parameters.ts";
 import type { Call, Plan, Step } from "./plan.ts";
+import type { PriceSources } from "./price-sources.ts";
 import { openingArguments } from "./timelock.ts";
 import type { Batch, TimelockTerms } from "./timelock.ts";
 
@@ -60,6 +61,8 @@ export interface LendingMarket<A extends Adapters = Adapters> {
     plan: Plan,
     caps: BaseContract,
   ) => { readonly adapter: BaseContract; readonly grants: readonly Step[] };
+  /** Where the pool's admin can put a bound before a feed. */
+  readonly openPriceSources?: () => Promise<PriceSources>;
   /** Of an Aave v3 market, on which a deleverager can stand: its `PoolAddressesProvider`. */
   readonly addressesProvider?: string;
   /** Gives the market to the DAO in the end, where the deployer owns it. */

@@ -7,6 +7,7 @@ import { capsProblems, capsSchema } from "./schemas/caps-policy.ts";
 import { incentivesSchema, listFundProblems, treasurySchema } from "./schemas/funds.ts";
 import { PARAMETERS_VERSION, migrateParameters } from "./migrate.ts";
 import { ledgerSchema, listLedgerProblems } from "./schemas/ledger.ts";
+import { boundSchema, listBoundProblems } from "./schemas/price-bounds.ts";
 import {
   bps,
   deleveragerSchema,
@@ -87,6 +88,8 @@ export const parametersSchema = z.strictObject({
   guardian: z.record(z.string(), reserveGuardianSchema),
   /** Caps that trail usage, by reserve. */
   caps: z.record(z.string(), capsSchema).optional(),
+  /** By reserve: the bound through which the pool reads its price. */
+  bounds: z.record(z.string(), boundSchema).optional(),
   /** Of Aave: the reserves whose borrowing the guardian's two lower rungs stop, whichever market's score raises them. */
   lent: z.array(z.string()).min(1).optional(),
   /** Deploys the deleverager, with a policy for each of these scored reserves. */
@@ -204,11 +207,12 @@ export function* problemsIn(parameters: MarketParameters): Generator<string> {
       yield `deleverager.${symbol}.calmBps (${calmBps}) is not below alarmBps (${alarmBps}): lower it.`;
   }
   yield* listLedgerProblems(parameters, scoreNames);
+  yield* listBoundProblems(parameters.bounds);
   yield* listFundProblems(parameters, scoreNames);
   for (const symbol of parameters.lent ?? [])
     if (reserves[symbol] === undefined)
       yield `lent names ${symbol}, which is no reserve: add it or remove it.`;
-  for (const section of ["steward", "guardian", "caps", "pegs", "liquidity"] as const)
+  for (const section of ["steward", "guardian", "caps", "bounds", "pegs", "liquidity"] as const)
     for (const symbol of Object.keys(parameters[section] ?? {}))
       if (reserves[symbol] === undefined)
         yield `${section}.${symbol} names no reserve: add it to reserves or remove the policy.`;

@@ -187,6 +187,7 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
   const { plan, breakwater, rpc } = input;
   const { markets, pools, forecasts, oracle, protocol, governance, canceller, deleverager, funds } =
     breakwater;
+  const { priceBounds } = breakwater;
   const events: EventsOf = (...query) => eventsOf(input, ...query);
   const roles = reviewedRoles(input);
   const ids = [...markets, ...pools, ...forecasts].map(({ marketId }) => marketId);
@@ -218,6 +219,9 @@ export async function* checkDeployment(input: CheckInput): AsyncGenerator<Findin
       () => checkMarket(breakwater, market),
     ]),
     ...partsOfCaps(breakwater),
+    ...(priceBounds === null
+      ? []
+      : [["bounds on prices", () => Promise.resolve(priceBounds.differences)] as const]),
     ...listReplacementParts(input),
     ...(deleverager === null
       ? []

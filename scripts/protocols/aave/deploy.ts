@@ -7,6 +7,7 @@ import type {
   PoolInstance,
 } from "../../../types/ethers-contracts/index.ts";
 import { checkAaveMarkets } from "./checks.ts";
+import { openAavePrices } from "./prices.ts";
 import { AAVE, ROLE_METHODS, adminOf, grantSteps, handOverSteps, rightsFor } from "./roles.ts";
 import { differencesOf } from "../../planning/differences.ts";
 import type { Adapters, BreakwaterInput, CoreContracts, GuardedMarket } from "../../planning/core.ts";
@@ -78,6 +79,7 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
       const adapter = plan.create("AaveV3CapAdapter", [provider, caps]);
       return { adapter, grants: grantSteps(acl, admin, { cap: addressOf(adapter) }, parameters) };
     },
+    openPriceSources: () => openAavePrices(reader, aave, admin),
     handOver: (timelock) => (admin === deployer ? handOverSteps(aave, { deployer, timelock }) : []),
     checkMarkets: (markets) => checkAaveMarkets(reader, input, markets),
     checkRoles: (deployed) => checkRoles(input, deployed, deployer),

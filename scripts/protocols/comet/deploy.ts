@@ -15,6 +15,7 @@ import {
   named,
   planRevocation,
   requireOffered,
+  toCall,
 } from "../../planning/listings.ts";
 import type { Reviewed } from "../../planning/listings.ts";
 import type { CollateralMarket } from "../../planning/markets.ts";
@@ -22,6 +23,7 @@ import { ParametersError } from "../../planning/parameters.ts";
 import { guardiansIn } from "../../planning/schemas/policies.ts";
 import { addressOf } from "../../planning/plan.ts";
 import type { Plan, Step } from "../../planning/plan.ts";
+import type { PriceSources } from "../../planning/price-sources.ts";
 import type { Protocol } from "../deploy.ts";
 
 /** What is asked of Compound's contracts: no build of them is needed for it. */
@@ -41,8 +43,10 @@ const ABI = new Abi([
   "function owner() view returns (address)",
   "function pauseGuardian() view returns (address)",
   "function setAdmission(address admin, bool isAdmitted)",
+  "function setBaseTokenPriceFeed(address comet, address priceFeed)",
   "function setMarketAdminPermissionChecker(address checker)",
   "function setPauseGuardian(address comet, address pauseGuardian)",
+  "function updateAssetPriceFeed(address comet, address asset, address priceFeed)",
 ]);
 
 /** `comet` in the parameters. */
@@ -143,6 +147,7 @@ export async function onComet(
     keepsWholeTokens: true,
     revise: (recorded) => revise(market, recorded),
     createAdapters: (plan, masters) => createAdapters(plan, market, masters, obeys),
+    openPriceSources: () => Promise.resolve(describePriceSources(market)),
     checkMarkets: (markets) => checkMarkets(market, markets),
     checkRoles: async ({ collateralAdapter, pauseAdapter }) => {
       const [writes, pauses] = usesOf(reviewed);
@@ -237,7 +242,47 @@ function planDismissal({ reader, admin, permits }: Market, adapter: string): Ste
   return planRevocation({ role: "the market admin's role", adapter, admin }, call, holds);
 }
 
-function pauserSteps({ admin, addresses, comet, configurator }: Market, adapter: string): readonly Step[] {
+const planUpgrade = ({ admin, addresses }: Market, staged: string, isDone: Step["isDone"]): Step =>
+  grantOf(
+    [
+      "Upgrade the market",
+      `that brings ${staged} into force, with all else that is staged in the Configurator, and the version that its factory builds`,
+    ],
+    admin,
+    ABI.at(addresses.proxyAdmin).deployAndUpgradeTo(addresses.configurator, addresses.market),
+    isDone,
+    UPGRADE_GAS,
+  );
+
+function describePriceSources(market: Market): PriceSources {
+  const { admin, addresses, lent } = market;
+  const comet = ABI.at(addresses.market);
+  const configurator = ABI.at(addresses.configurator);
+
+  return {
+    admin,
+    contracts: {},
+    locate: (symbol, token) =>
+      Promise.resolve(
+        symbol === lent.symbol
+          ? {
+              question: toCall(comet.baseTokenPriceFeed()),
+              index: 0,
+              callToSet: (source) => toCall(configurator.setBaseTokenPriceFeed(addresses.market, source)),
+            }
+          : {
+              question: toCall(comet.getAssetInfoByAddress(token)),
+              index: 2,
+              callToSet: (source) =>
+                toCall(configurator.updateAssetPriceFeed(addresses.market, token, source)),
+            },
+      ),
+    planUpgrade: (isDone) => planUpgrade(market, "the bounds", isDone),
+  };
+}
+
+function pauserSteps(market: Market, adapter: string): readonly Step[] {
+  const { admin, addresses, comet, configurator } = market;
   const staged = async () =>
     getAddress(
       (await configurator.ask(ABI.at(addresses.configurator).getConfiguration(addresses.market)))
@@ -253,15 +298,10 @@ function pauserSteps({ admin, addresses, comet, configurator }: Market, adapter:
       ABI.at(addresses.configurator).setPauseGuardian(addresses.market, adapter),
       async () => (await staged()) === adapter,
     ),
-    grantOf(
-      [
-        "Upgrade the market",
-        "that brings the pause guardian into force, with all else that is staged in the Configurator, and the version that its factory builds",
-      ],
-      admin,
-      ABI.at(addresses.proxyAdmin).deployAndUpgradeTo(addresses.configurator, addresses.market),
+    planUpgrade(
+      market,
+      "the pause guardian",
       async () => (await comet.askAddress(ABI.at(addresses.market).pauseGuardian())) === adapter,
-      UPGRADE_GAS,
     ),
   ];
 }

@@ -5,6 +5,7 @@ import type { Chain } from "../../planning/chain.ts";
 import { checkMarkets, describeUnpausable, listAdvice, listNotices } from "./checks.ts";
 import { chooseCappedMarket, listMarketsOf, NATIVE, openPool } from "./pool.ts";
 import type { CompoundV2Addresses, Pool } from "./pool.ts";
+import { openCompoundV2Prices } from "./prices.ts";
 import { requireKnownSupplyCaps } from "./supply-caps.ts";
 import { requireCaps, requirePauses, requireUsage } from "./variant.ts";
 import type { Adapters } from "../../planning/core.ts";
@@ -93,6 +94,7 @@ export async function onCompoundV2(
       }),
     createAdapters: (plan, { guardian }) => createPauseAdapter(plan, pool, masters, guardian),
     createCapAdapter: (plan, caps) => createCapAdapter(plan, pool, masters, caps),
+    openPriceSources: () => openCompoundV2Prices(pool),
     checkMarkets: async (markets) => {
       const [unpausable] = await describeUnpausable(pool);
       if (unpausable !== undefined)

@@ -124,6 +124,18 @@ contract CometConfiguratorDouble is ICometConfigurator {
         _store(comet, config);
     }
 
+    function updateAssetPriceFeed(address comet, address asset, address newPriceFeed) external onlyGovernor {
+        Configuration memory config = getConfiguration(comet);
+        _find(config, asset).priceFeed = newPriceFeed;
+        _store(comet, config);
+    }
+
+    function setBaseTokenPriceFeed(address comet, address newBaseTokenPriceFeed) external onlyGovernor {
+        Configuration memory config = getConfiguration(comet);
+        config.baseTokenPriceFeed = newBaseTokenPriceFeed;
+        _store(comet, config);
+    }
+
     /// @notice An implementation from the whole configuration. Anyone may build one.
     function deploy(address comet) external returns (address implementation) {
         implementation = CometFactoryDouble(factory[comet]).clone(getConfiguration(comet));

@@ -213,22 +213,22 @@ export async function planLive(
       ? !(listsMarkets && (step.needsListing ?? EVENT_COPY.test(step.creates ?? "")))
       : first.includes(step),
   );
-  const ofFunds = needed.filter((step) => breakwater.funds?.grants.includes(step));
+  const last = needed.filter((step) => breakwater.lastSteps.includes(step));
   // An adapter keeps its role until the policies that name its successor are due.
   const kept = needed
-    .filter((step) => !ofFunds.includes(step))
+    .filter((step) => !last.includes(step))
     .filter(({ replaces }) => replaces !== true || executes.length === timed.length);
   // An outdated policy has to go before the adapters get the roles that it waits for.
   const granting = kept.findIndex(({ kind, operation }) => kind === "role" || operation !== undefined);
   const asked = kept.toSpliced(granting === -1 ? kept.length : granting, 0, ...cancels, ...schedules);
   return {
-    steps: [...asked, ...executes, ...votes, ...ofFunds],
+    steps: [...asked, ...executes, ...votes, ...last],
     batches,
     waiting: [...waits, ...changes.later],
     proposer,
     governor: byVote ? proposer : breakwater.governance?.governor,
     canBeTried:
-      needed.every((step) => step.to === timelock || ofFunds.includes(step)) &&
+      needed.every((step) => step.to === timelock || last.includes(step)) &&
       schedules.length + votes.length > 0,
   };
 }

@@ -3,6 +3,7 @@ import { DeployError } from "../../../planning/chain.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { checkDeployment, checkPolicy } from "../../checks/deployment.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";
+import { refuseBadBounds } from "../../checks/price-bounds.ts";
 import { showDifferences } from "../../engine/show.ts";
 import type { Simulation, Target } from "../../engine/target.ts";
 import { listLimitLifts } from "../pool/cap-limits.ts";
@@ -25,20 +26,20 @@ export async function readChangeTarget(
   deployment: OpenDeployment,
   signer: string | undefined,
 ): Promise<Target> {
-  const { protocol, canceller, markets, ledger, funds } = deployment.breakwater;
+  const { protocol, canceller, markets, ledger, lastSteps } = deployment.breakwater;
   const { parameters, members } = deployment.input;
   // A ledger that stands keeps its caps for good, and must hold up no other change.
   if ((await ledger?.getDeployedCode()) === null) refuseStuckWeights(parameters, members);
 
   const live = await planLive(inputOf(deployment), [signer, protocol.admin]);
   const { waiting } = live;
-  // The owners of funds come last, so that they hold up nothing else.
-  const ofFunds = live.steps.filter((step) => funds?.grants.includes(step));
-  const others = live.steps.filter((step) => !ofFunds.includes(step));
-  const steps = [...others, ...(await listLimitLifts(deployment)), ...ofFunds];
+  const last = live.steps.filter((step) => lastSteps.includes(step));
+  const others = live.steps.filter((step) => !last.includes(step));
+  const steps = [...others, ...(await listLimitLifts(deployment)), ...last];
 
   await checkMarkets(deployment, await listMarketsWithoutPolicy(deployment));
   await refuseFineSteps(deployment, await listChangedStewards(deployment));
+  await refuseBadBounds(deployment);
 
   let isAsReviewed: Promise<boolean> | undefined;
   const compareOnce = () => (isAsReviewed ??= showDifferences(checkDeployment(inputOf(deployment))));

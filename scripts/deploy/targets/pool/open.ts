@@ -7,6 +7,7 @@ import type { AnyBreakwater } from "./plan.ts";
 import { openCanceller } from "../gate/canceller/open.ts";
 import { openGovernance } from "./governor.ts";
 import { readRetired } from "../funds/retired.ts";
+import { BOUND_ID } from "./price-bounds.ts";
 import { EVENT_COPY } from "./score-feeds.ts";
 import { MOVING_GOVERNOR, MOVING_ROLES, insertRevocations, isMoveOpen, readUpgraded } from "./upgrade.ts";
 import { eventHashOf } from "./market-event.ts";
@@ -101,7 +102,8 @@ export const openDeployment = async (
     deploymentId: name,
   };
   const pinned = Object.entries(known).map(
-    ([id, contract]) => [id, { ...contract, isPinned: isLive && !EVENT_COPY.test(id) }] as const,
+    ([id, contract]) =>
+      [id, { ...contract, isPinned: isLive && !EVENT_COPY.test(id) && !BOUND_ID.test(id) }] as const,
   );
   const revised = await protocol.revise?.(known);
   const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {
@@ -150,6 +152,8 @@ export const openDeployment = async (
     plan,
     breakwater,
     isLive,
+    /** The contracts of earlier runs. */
+    recorded: known,
     isUpgrade,
     /** The trailing caps of the deployment that the file upgrades. */
     earlierCaps: upgraded.trailingCaps.map((address) => reader.at("TrailingCaps", address)),

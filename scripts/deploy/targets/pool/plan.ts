@@ -9,6 +9,7 @@ import type { Plan, Step } from "../../../planning/plan.ts";
 import type { Protocol } from "../../../protocols/deploy.ts";
 import { batchSteps, closing, operationOf } from "../../../planning/timelock.ts";
 import { planFunds } from "../funds/plan.ts";
+import { planPriceBounds } from "./price-bounds.ts";
 import { planScoreFeeds } from "./score-feeds.ts";
 import { planTrailingCaps } from "./trailing-caps.ts";
 
@@ -46,6 +47,7 @@ export const planOnMarket = async <A extends Adapters>(
   const canceller = input.planCanceller?.(plan, { ...core, caps, deleverager }) ?? null;
   const { timelock, oracle, bonds } = core;
   if (input.scoreCondition === true && governance === null) plan.create("ScoreCondition", [oracle]);
+  const priceBounds = await planPriceBounds(plan, input);
 
   const bond = bondSpec(market, parameters);
   if (bonds && bond) plan.steps.push(...(await bondSteps(plan, bonds, bond, members, deployer)));
@@ -70,7 +72,7 @@ export const planOnMarket = async <A extends Adapters>(
 
   const roles = [...grants, ...(caps?.grants ?? [])].map((step): Step => ({ ...step, kind: "role" }));
   plan.steps.push(...roles, ...policySteps.map(([, execute]) => execute));
-  plan.steps.push(...(market.handOver?.(addressOf(timelock)) ?? []));
+  plan.steps.push(...(priceBounds?.steps ?? []), ...(market.handOver?.(addressOf(timelock)) ?? []));
   // They come last, because their owners are asked for nothing else, and must hold up no protection.
   plan.steps.push(...(funds?.grants ?? []));
   return {
@@ -92,6 +94,10 @@ export const planOnMarket = async <A extends Adapters>(
     canceller,
     /** Null without incentive gates and rebalancers. */
     funds,
+    /** Null without bounds on prices. */
+    priceBounds,
+    /** In a change, these steps must hold up no others. */
+    lastSteps: [...(priceBounds?.steps ?? []), ...(funds?.grants ?? [])],
     /** Of the collaterals, by symbol; none without the readers. */
     scoreFeeds: Object.fromEntries(
       markets.slice(0, feeds.length).map(({ symbol }, place) => [symbol, feeds[place]?.address ?? ""]),

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { checkBounds, refuseStuckWeights } from "../../bounds.ts";
 import { RatiosError, addBaselines } from "../../../planning/calm-values.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";
+import { refuseBadBounds } from "../../checks/price-bounds.ts";
 import { DeployError } from "../../../planning/chain.ts";
 import type { CollateralMarket } from "../../../planning/markets.ts";
 import { addressOf, openSteps } from "../../../planning/plan.ts";
@@ -40,7 +41,7 @@ function listAdminProposals(
     folder: join(folder, "proposal"),
     governor: isVote ? governor : undefined,
     fromBlock,
-    contracts: protocol.contracts,
+    contracts: { ...protocol.contracts, ...breakwater.priceBounds?.contracts },
     describe: (proposed) => describeModelProposal(proposed) ?? DESCRIPTION,
   };
   return [proposal];
@@ -52,12 +53,12 @@ async function listProposals(
   left: readonly Step[],
   deciders: Deciders,
 ): Promise<readonly Proposal[]> {
-  const { canceller, protocol } = deployment.breakwater;
+  const { canceller, protocol, priceBounds } = deployment.breakwater;
   const ofAdmin = listAdminProposals(deployment, left, deciders);
   if (canceller === null) return ofAdmin;
 
   const voted = await canceller.findOpenCalls();
-  const place = { ...deployment, contracts: protocol.contracts };
+  const place = { ...deployment, contracts: { ...protocol.contracts, ...priceBounds?.contracts } };
 
   return ofAdmin[0]?.executor === canceller.timelock
     ? listDaoProposals(place, canceller, [...voted, ...left])
@@ -128,6 +129,7 @@ export async function readPoolTarget(deployment: OpenDeployment, file: string): 
   refuseStuckWeights(parameters, members);
   await checkMarkets(deployment, policies.length > 0 ? guarded : []);
   await refuseFineSteps(deployment, markets);
+  await refuseBadBounds(deployment);
 
   return toPoolTarget(deployment);
 }

@@ -62,16 +62,22 @@ export const hasCodeAt = async (rpc: Reader, address: string, block?: Block): Pr
     true,
   )) !== "0x";
 
-/** @param block By default the newest. */
+/** @param wanted By default the newest. */
+export async function pinBlock(rpc: Reader, wanted?: Block): Promise<{ block: Block; at: PinnedRpc }> {
+  const reader = (await hasCodeAt(rpc, MULTICALL, wanted)) ? rpc : lendMulticall(rpc);
+  const block = wanted ?? (await rpc.head(SIGNAL));
+
+  return { block, at: { reader, multicall: lowerHex(MULTICALL), blockHash: block.hash, signal: SIGNAL } };
+}
+
+/** @param wanted By default the newest block. */
 export async function readDaoAt(
   { chainId, rpc }: DaoSource,
   { governor, name, pools = [] }: Pick<ExistingDao, "governor" | "name" | "pools">,
-  block?: Block,
+  wanted?: Block,
   { history, fromBlock, isCutShort } = NO_PAST,
 ): Promise<Dao> {
-  const reader = (await hasCodeAt(rpc, MULTICALL, block)) ? rpc : lendMulticall(rpc);
-  block ??= await rpc.head(SIGNAL);
-  const at = { reader, multicall: lowerHex(MULTICALL), blockHash: block.hash, signal: SIGNAL };
+  const { block, at } = await pinBlock(rpc, wanted);
 
   const config: GovernorConfig = {
     governor: lowerHex(governor),
