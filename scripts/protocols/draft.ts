@@ -75,6 +75,8 @@ export interface Market {
   readonly hasDeleverager?: true;
   /** Left out where the protocol has no adapter for trailing caps. */
   readonly caps?: CapSupport;
+  /** Null where prices can get bounds, and else a clause. Left out where the protocol takes none. */
+  readonly whyUnbounded?: string | null;
   /** Where a change is dear, a draft keeps only so many of the highest bands. Not for a pool with eModes. */
   readonly mostBands?: number;
   /** The strictest rung. */

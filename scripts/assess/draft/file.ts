@@ -13,6 +13,7 @@ import { describeRung, draftedRungLevelsOf, triggerRangeOf } from "./alarms.ts";
 import type { RungLevels } from "./alarms.ts";
 import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";
+import type { BoundChoice } from "./bounds/choose.ts";
 import type { Choice } from "./choices.ts";
 import type { SecondPrices } from "./reference-prices.ts";
 import { draftTripwires } from "./tripwires.ts";
@@ -33,6 +34,7 @@ export interface Decided {
   /** The feeds of BTC and ETH that `config` would not find by itself. */
   readonly modelFeeds?: Readonly<Record<string, Hex>>;
   readonly withPool: boolean;
+  readonly bounds: readonly BoundChoice[];
   /** By the reserve's name; null if they are switched off. */
   readonly caps: Readonly<Record<string, CapsParameters>> | null;
 }
@@ -77,8 +79,14 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
   const { lent, main } = lendingOf(choices, market);
   const isIn = ({ role }: Choice): boolean => role !== "left out";
   const capped = market.reserves.filter(({ name }) => decided.caps?.[name] !== undefined);
+  const bounds = section(
+    ({ reserve }) => decided.bounds.find((one) => one.reserve === reserve)?.bound ?? false,
+  );
   const isListed = (one: Choice): boolean =>
-    isIn(one) || capped.includes(one.reserve) || [bond?.token, market.lent].includes(one.reserve.token);
+    isIn(one) ||
+    capped.includes(one.reserve) ||
+    one.reserve.name in bounds ||
+    [bond?.token, market.lent].includes(one.reserve.token);
   const [pegs, liquidity] = [
     section((one) => isIn(one) && one.price.kind === "peg" && { fallBps: PEG_FALL_BPS }),
     section((one) => isIn(one) && one.price.kind === "none" && { freeBps: DRY_BPS }),
@@ -125,6 +133,7 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
       deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)),
     }),
     ...(capped.length > 0 && { caps: decided.caps }),
+    ...(Object.keys(bounds).length > 0 && { bounds }),
     ...(Object.keys(pegs).length > 0 && { pegs }),
     ...(Object.keys(liquidity).length > 0 && { liquidity }),
     ...(decided.withPool && {

@@ -18,6 +18,8 @@ import type { AssessOptions } from "../command.ts";
 import { AssessError } from "../../live-pool/errors.ts";
 import { listed, several } from "../../report/words.ts";
 import { canTrail, describeCaps, draftCaps } from "../../protocols/default-caps.ts";
+import { chooseBounds } from "./bounds/choose.ts";
+import { describeBounds } from "./bounds/describe.ts";
 import { backsLoans, choose } from "./choices.ts";
 import type { Choice } from "./choices.ts";
 import { findSecondPrices } from "./reference-prices.ts";
@@ -98,6 +100,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     seconds,
     modelFeeds: findModelFeeds(reserves, chainId, options),
     caps: options["no-caps"] || market.caps === undefined ? null : draftCaps(cappable, market.caps),
+    bounds: await chooseBounds(market, seconds, chain, { block, at }),
     withPool: depths.length > 0,
   };
   const names = members.length === 0 ? modelNames() : [...new Set(members.map(({ model }) => model))];
@@ -197,6 +200,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
       ? `No fall's score stops new loans: ${whyUnstopped}.`
       : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops ${stopped}.`,
     ...describeTripwires([...steered, ...guarded], decided),
+    ...describeBounds(decided.bounds),
     ...describeCaps(market.reserves, decided.caps, market.caps),
     ...trueOf([
       members.length === 0 &&

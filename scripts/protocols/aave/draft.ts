@@ -14,6 +14,7 @@ import {
 import { readListings, requirePool } from "../../live-pool/protocol.ts";
 import type { Known } from "../../live-pool/protocol.ts";
 import { AssessError } from "../../live-pool/errors.ts";
+import { PRICES_ABI } from "./prices.ts";
 import type { CapSupport, EMode, ReadMarket, Reserve } from "../draft.ts";
 
 /** A cap has 36 bits. */
@@ -98,6 +99,8 @@ async function readReserve(
 
 export const readAaveMarket: ReadMarket = async (pool, _, at) => {
   const { provider, admin, reserves } = await readMarket(pool, at);
+  const acl = PRICES_ABI.at(await readView(providerAbi.at(provider).getACLManager(), at));
+  const rights = await readOptionalViews([acl.isPoolAdmin(admin), acl.isAssetListingAdmin(admin)], at);
 
   return {
     admin,
@@ -107,6 +110,7 @@ export const readAaveMarket: ReadMarket = async (pool, _, at) => {
     choosesLent: true,
     hasDeleverager: true,
     caps: AAVE_CAPS,
+    whyUnbounded: rights.includes(true) ? null : "the pool's admin may not set price sources",
     ceiling: "pause",
   };
 };

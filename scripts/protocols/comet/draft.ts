@@ -62,6 +62,7 @@ export const readCometMarket: ReadMarket = async (pool, found, at, chain, named)
     describe: () => ({ comet }),
     ...(found.lent && { lent: found.lent }),
     canStopBorrowing: (await answerAt(ABI.at(pool).isBorrowersWithdrawPaused(), at)) !== null,
+    whyUnbounded: null,
     // Every change rebuilds the market, and the lower bands make three in four of them.
     mostBands: 2,
     ceiling: "pause",

@@ -11,6 +11,7 @@ import { addressAt } from "../../../committee/pool/gauge.ts";
 import { inBps } from "../../../committee/pool/probes.ts";
 import { tryCaps } from "./draft-caps.ts";
 import { COMPTROLLER } from "./pool.ts";
+import { FEED_ORACLE } from "./prices.ts";
 import type { EMode, ReadMarket, Reserve } from "../draft.ts";
 import { listPlainReserves } from "../draft.ts";
 
@@ -68,8 +69,15 @@ export const readCompoundV2Market: ReadMarket = async (pool, found, at, chain) =
       ),
   );
 
+  const admin = owner ?? (await readView(its.admin(), at));
+  const oracleAdmin = await addressAt(FEED_ORACLE.at(await readView(its.oracle(), at)).admin(), at);
+
   return {
-    admin: owner ?? (await readView(its.admin(), at)),
+    admin,
+    // Venus's own oracle compares its sources.
+    ...(venus === null && {
+      whyUnbounded: oracleAdmin === admin ? null : "the pool's admin does not set the oracle's feeds",
+    }),
     reserves,
     describe: (guarded, capped) => ({
       [found.protocol]: {

@@ -1,10 +1,12 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
+import { getAddress } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import { CURVE_ADDRESSES, FACTORIES } from "../../../scripts/assess/draft/reference-prices.ts";
 import { draft } from "../../../scripts/assess/draft/main.ts";
 import { checkAaveMarkets } from "../../../scripts/protocols/aave/checks.ts";
 import { checkBounds } from "../../../scripts/deploy/bounds.ts";
+import { refuseBadBounds } from "../../../scripts/deploy/checks/price-bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 import { openDeployment } from "../../../scripts/deploy/targets/pool/open.ts";
 import { Plan } from "../../../scripts/planning/plan.ts";
@@ -92,6 +94,34 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
     expect(await refusalWith({ feed: core.sources["weETH"] })).to.contain("keeps no rounds");
     expect(await refusalWith({ asset: core.pool })).to.contain("is no active reserve");
     expect(await refusalWith({ asset: core.tokens["USDC"] })).to.contain("has 6 decimals");
+  });
+
+  it("bounds each wrapper and stablecoin that has nothing as good, but no shared feed, and deploy takes them", async () => {
+    const deployment = await openDeployment(folder.path("core.json"), endpoint.url, core.pool);
+    const { bounds = {} } = deployment.input.parameters;
+    const titles = deployment.breakwater.priceBounds!.steps.map(
+      ({ title, needsNext }) => `${title} ${needsNext}`,
+    );
+
+    expect(Object.keys(bounds)).to.include.members(["wstETH", "weETH", "sUSDe", "WBTC"]);
+    expect(bounds).not.to.have.any.keys("WETH", "LINK", "USDC", "GHO", "cbBTC");
+    expect(bounds["weETH"]).to.deep.include({ pricedBy: "rate", base: getAddress(core.feeds["ETH/USD"]!) });
+    expect(bounds["tETH"]).to.include({ follows: "wstETH" });
+    expect(titles.slice(0, 4)).to.deep.equal([
+      "Check the price of wstETH true",
+      "Bound the price of wstETH true",
+      "Check the price of tETH true",
+      "Bound the price of tETH false",
+    ]);
+    for (const line of [
+      /^No bound for USDC, .*: its own cap is as good\.$/m,
+      /^No bound for .*cbBTC.*: it is priced by its coin's own feed\.$/m,
+      /^For WBTC that is only a ceiling\./m,
+      /^The past yield of wstETH, .* could not be read/m,
+    ])
+      expect(text).to.match(line);
+
+    await refuseBadBounds(deployment);
   });
 
   it("stops new loans of dollars on the largest collateral's score and the pool's losses, and freezes on no score", () => {
