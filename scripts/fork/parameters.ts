@@ -104,7 +104,7 @@ export async function findParameters(
 }
 
 /** Of what the draft prints. Its advice on the next steps is for a real deployment. */
-const WORTH_TELLING = /^(Bad ticks|It leaves out|No rule would see|No DEX pool)/;
+const WORTH_TELLING = /^(Bad ticks|It leaves out|No rule would see|No DEX pool|No bound)/;
 
 async function draft(
   { pool, governor, feed, second }: ForkOptions,

@@ -12,6 +12,7 @@ import type { Parameters } from "../fork/parameters.ts";
 import type { Source } from "../fork/source.ts";
 import { countRequests, withSystem } from "../fork/system.ts";
 import type { System } from "../fork/system.ts";
+import { tryBounds } from "./drills/bounds.ts";
 import { passCalmDay } from "./drills/calm-day.ts";
 import { passCrash } from "./drills/crash.ts";
 import { takeBackGate, voteOnProposals } from "./drills/proposals.ts";
@@ -33,6 +34,7 @@ const DRILLS: Readonly<Record<DrillName, (system: System) => Promise<Findings>>>
   crash: passCrash,
   "tripled-price": triplePrices,
   "stuck-feed": stickFeeds,
+  bounds: tryBounds,
   rungs: raiseEveryRung,
   proposals: voteOnProposals,
   roles: takeBackRoles,

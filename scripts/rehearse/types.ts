@@ -5,6 +5,7 @@ export const DRILL_TITLES = {
   crash: "A crash",
   "tripled-price": "A tripled price",
   "stuck-feed": "A stuck feed",
+  bounds: "Bounds on prices",
   rungs: "Every rung",
   proposals: "A drain and a harmless proposal",
   roles: "Taking back the roles",

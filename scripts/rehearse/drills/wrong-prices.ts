@@ -16,8 +16,8 @@ import type { Fault, Trial } from "./feed-trials.ts";
 /** The market's fall while a feed is stuck. */
 const STUCK_FALL = 0.4;
 
-/** A pool that overprices an asset by less than this has not followed the wrong feed. */
-const CONTAINED = 1.05;
+/** A pool that overprices an asset by less than this has not followed the wrong feed. A bound lets 5 % above its line through. */
+const CONTAINED = 1.075;
 
 const TRIPLED: Fault = {
   name: "tripled-price",
@@ -35,7 +35,7 @@ const STUCK: Fault = {
   isSeenAlone: false,
 };
 
-/** Aave caps the price of a stablecoin, and Venus's oracle refuses a feed that another one contradicts. No freeze is due then. */
+/** A bound or Aave's cap holds the price back, and Venus's oracle refuses a feed that another one contradicts. No freeze is due then. */
 const isContained = ({ overpricing, borrowableUsd }: Trial): boolean =>
   overpricing === null ? borrowableUsd === 0 : overpricing < CONTAINED;
 

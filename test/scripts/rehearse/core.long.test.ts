@@ -27,18 +27,23 @@ describe("A rehearsal on an Aave with the reserves and price adapters of Ethereu
     const { report, drills, passed, failures } = await rehearseOn(connection.provider, options, [
       "tripled-price",
       "stuck-feed",
+      "bounds",
       "values",
     ]);
     const findRow = (name: string): string | undefined =>
       drills["stuck-feed"].table?.rows.find(([symbol]) => symbol === name)?.join(": ");
 
     expect(failures).to.deep.equal([]);
-    expect(passed).to.deep.equal(["tripled-price", "stuck-feed", "values"]);
+    expect(passed).to.deep.equal(["tripled-price", "stuck-feed", "bounds", "values"]);
     expect(findRow("WETH")).to.match(/after \d+ blocks?: \$0, against/);
     expect(findRow("wstETH")).to.contain("against collateral worth $60,000");
     expect(drills["tripled-price"].table?.rows.join("\n")).to.match(
       /^sUSDe,never, but the pool's oracle limited the error/m,
     );
+    expect(drills.bounds.table?.rows).to.deep.include.members([
+      ["wstETH", "0.5 %", "0.5 %"],
+      ["WBTC", "5.0 %", "not held back"],
+    ]);
     expect(report.gaps.join()).to.contain("GHO cannot be moved");
   });
 });

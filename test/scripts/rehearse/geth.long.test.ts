@@ -172,7 +172,7 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     expect(failures).to.deep.equal([]);
     expect([code, passed]).to.deep.equal([
       0,
-      DRILL_NAMES.filter((name) => name !== "proposals" && name !== "gate"),
+      DRILL_NAMES.filter((name) => !["bounds", "proposals", "gate"].includes(name)),
     ]);
     expect(drills["tripled-price"].figures).to.have.nested.property("trials[0].isRestored", true);
   });
