@@ -143,6 +143,26 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "A freeze closes a MetaMorpho vault to deposits until an allocator opens it again, so nobody can buy shares to take what the freeze withdrew. Withdrawals stay open. A cap of 0 with open deposits is no freeze.",
     "`MetaMorphoVaultAdapter._close`",
   ],
+  B1: [
+    "While its base counts, a bound's price is at most 5 % above its line, whatever the feed, the rate and the witness say.",
+    "`PriceBound.latestAnswer`, `PriceBound.latestRoundData`",
+  ],
+  B2: [
+    "A price by rate stays within 0.5 % of the range between the token's rate and the line, so it falls with that rate.",
+    "`PriceBound.status`",
+  ],
+  B3: [
+    "A price by the market has a floor only while the witness is fresh: 2 % below the lowest of the witness, the rate and the line.",
+    "`PriceBound.status`, `PriceSource.isSequencerSteady`",
+  ],
+  B4: [
+    "A price within the bounds passes unchanged, and so does the feed's failure. Another source's failure only takes bounds away, and less gas never gives another price.",
+    "`PriceSource`: `NotEnoughGas`",
+  ],
+  B5: [
+    "A bound is created only while it does not act and its sources fit its line. The proposal that installs it reverts if the price would move by over 0.5 %, or if the pool reads another source than was reviewed.",
+    "`PriceBound`: `SourceOffLine`, `PriceWouldMove`; `PriceBound.requireSamePrice`: `SourceReplaced`",
+  ],
   T1: [
     "A trailing cap is never set above usage plus headroom, and falls below that only to a limit of T3.",
     "`CapTrail.step`",

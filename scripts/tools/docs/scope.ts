@@ -31,7 +31,7 @@ export const smallestFork = (): readonly string[] =>
   [...closureOf(SMALLEST_FORK.map((name) => `contracts/${name}.sol`))].sort();
 
 /** What `assess --parameters` drafts for an Aave pool, and what `--depth` adds to that. */
-const DRAFTED_SCOPES = ["core", "caps", "deleverager"];
+const DRAFTED_SCOPES = ["core", "caps", "bounds", "deleverager"];
 const LOSS_FEED = "contracts/feeds/PoolLossFeed.sol";
 
 function describeDraft(): string {

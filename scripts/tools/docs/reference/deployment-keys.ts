@@ -211,6 +211,35 @@ const BONDS: Keys = {
     "The ledger never raises the combined weight of the members with the same model above this.",
 };
 
+const PRICE_BOUNDS: Keys = {
+  "bounds.SYMBOL.feed": "The feed or adapter that the pool reads now.",
+  "bounds.SYMBOL.base": {
+    meaning:
+      "The price of the coin that the token follows, in the unit of `feed`. For a price by rate, name the one that `feed` reads.",
+    fallback: "the unit of `feed`, such as the dollar",
+  },
+  "bounds.SYMBOL.follows":
+    "The symbol of the bound whose `feed` is this one's `base`. This bound then reads that bound instead.",
+  "bounds.SYMBOL.pricedBy": "Whether `feed` is a rate times `base`, or a market price.",
+  "bounds.SYMBOL.line.start": {
+    meaning: "What one token is worth at `since`. It is 1 for a stablecoin.",
+    unit: "coins",
+  },
+  "bounds.SYMBOL.line.since": { meaning: "When the line begins.", unit: "unix seconds" },
+  "bounds.SYMBOL.line.growthBps": "What the line gains in a year, as a share of `start`.",
+  "bounds.SYMBOL.rate.source": "The contract that tells the token's rate in coins, within 200,000 gas.",
+  "bounds.SYMBOL.rate.call": "Its view, such as `stEthPerToken()` or `convertToAssets(uint256)`.",
+  "bounds.SYMBOL.rate.argument": "The view's argument, as a number in quotes.",
+  "bounds.SYMBOL.rate.decimals": "The decimals of its answer.",
+  "bounds.SYMBOL.witness.feed": "Another maker's feed of the token's market price.",
+  "bounds.SYMBOL.witness.isInCoins": {
+    meaning: "Whether it counts in coins, and not in the unit of `feed`.",
+    fallback: "`false`",
+  },
+  "bounds.SYMBOL.witness.heartbeat": { meaning: "Its heartbeat, if that is under an hour.", unit: "seconds" },
+  "bounds.SYMBOL.witness.sequencer": "On a rollup, Chainlink's sequencer uptime feed.",
+};
+
 export const DEPLOYMENT_SECTIONS: readonly Section[] = [
   {
     heading: "Protocol",
@@ -223,6 +252,12 @@ export const DEPLOYMENT_SECTIONS: readonly Section[] = [
     introduction:
       "`reserves` must list every token that another section names. The sections `pegs` and `liquidity` are optional.",
     keys: RESERVES,
+  },
+  {
+    heading: "Bounds on prices",
+    introduction:
+      "`bounds` is optional, and has [a bound](../price-bounds.md) for each symbol. `rate` and `witness` are optional too.",
+    keys: PRICE_BOUNDS,
   },
   {
     heading: "Committee",
