@@ -242,7 +242,7 @@ describe("PriceBound", () => {
       feed.address,
       base.address,
       false,
-      ...[line, ofRate, ofWitness].map((part) => Object.values(part)),
+      ...[line, ofRate, ofWitness].map((part) => Object.values<unknown>(part)),
     ]);
   });
 
