@@ -1,5 +1,5 @@
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
 import { callsFor } from "../../committee/proposal-drafts/calls.ts";
@@ -120,7 +120,6 @@ async function askForCondition(options: ProposeOptions, dao: Dao, chainId: numbe
   const refusal = `${CONDITION_MISSING} No proposal was written or sent. ${listWaysOut(options)}`;
   if (out === undefined) return refusal;
 
-  clearFolder(out, options.calls);
   if (!(await canCreateCondition(dao.at))) return refusal;
 
   const path = join(out, CREATION_FILE);
@@ -155,6 +154,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       { options, text, calls, key },
       reviewer,
     );
+    if (out !== undefined) clearFolder(out, options.calls);
     if (!json) process.stdout.write(asText(review));
     if (reverts)
       throw new ReviewError(
@@ -183,10 +183,12 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
 }
 
 /** No file of an earlier run may pass for a part of this one. Each was claimed as ours at the start. */
-function clearFolder(folder: string, input = ""): void {
+function clearFolder(folder: string, input: string | undefined): void {
+  const kept = input && realpathSync(input);
+
   mkdirSync(folder, { recursive: true });
-  for (const path of [...FILES, CREATION_FILE].map((name) => resolve(folder, name)))
-    if (path !== resolve(input)) rmSync(path, { force: true });
+  for (const path of [...FILES, CREATION_FILE].map((name) => join(folder, name)))
+    if (existsSync(path) && realpathSync(path) !== kept) rmSync(path);
 }
 
 interface Written {
@@ -218,7 +220,6 @@ function write(folder: string, { draft, review, propose, dao, chainId, safe }: W
       now: Date.now(),
     });
   const texts = [`<!-- ${MARK} -->\n\n${asMarkdown(review)}`, calls, batch];
-  clearFolder(folder);
   return FILES.flatMap((name, i) => {
     const [path, text] = [join(folder, name), texts[i]];
     if (text === undefined) return [];

@@ -18,7 +18,10 @@ import { larger } from "../tally.ts";
 import type { Dao } from "./dao.ts";
 import { readLinks } from "./links.ts";
 
-const comptrollerAbi = new Abi(["function getCompAddress() view returns (address)"]);
+const comptrollerAbi = new Abi([
+  "function getCompAddress() view returns (address)",
+  "function getXVSAddress() view returns (address)",
+]);
 const erc165Abi = new Abi(["function supportsInterface(bytes4 id) view returns (bool)"]);
 const vaultAbi = new Abi([
   "function asset() view returns (address)",
@@ -57,13 +60,14 @@ export async function readAssets(
     .map(({ subject }) => subject?.slice(0, 42))
     .filter((one) => isHex(one, 20));
   const readOne = async (named: Hex): Promise<Assets> => {
-    const isPayer = payments.some(({ token, isComp }) => isComp && token === named);
-    const [pays] = isPayer ? await readOptionalViews([comptrollerAbi.at(named).getCompAddress()], at) : [];
+    const reward = payments.find((one) => one.reward && one.token === named)?.reward;
+    const getter = reward === "XVS" ? "getXVSAddress" : "getCompAddress";
+    const [pays] = reward ? await readOptionalViews([comptrollerAbi.at(named)[getter]()], at) : [];
     const token = typeof pays === "string" ? lowerHex(pays) : named;
     const payers = [
       ...delegations.flatMap((effect) => findDelegator(effect) ?? []),
       ...payments.flatMap((one) =>
-        one.token === named || one.token === token || one.isComp ? (one.from ?? []) : [],
+        one.token === named || one.token === token || one.reward ? (one.from ?? []) : [],
       ),
     ];
     const holders = moved.has(named) ? [...new Set([...own, ...payers])] : [];

@@ -12,7 +12,7 @@ import { readEvents } from "../simulation/events.ts";
 import { readLoans } from "../simulation/loans.ts";
 import type { BookReader } from "../simulation/loans.ts";
 import { isUnknown } from "../effects/unread.ts";
-import { addPriceSources, describePools, findMarkets } from "../simulation/markets.ts";
+import { addWhatItReads, describePools, findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, SimulatingReader } from "../simulation/run.ts";
 import { readTwins } from "../simulation/twins.ts";
@@ -188,7 +188,7 @@ async function simulate(
   ];
   // Only an unknown call is weighed by them.
   const seen = here.some(isUnknown)
-    ? await Promise.all(markets.map((one) => addPriceSources(one, run.before)))
+    ? await Promise.all(markets.map((one) => addWhatItReads(one, run.before)))
     : markets;
   const outcome = {
     reverts: run.reverts,

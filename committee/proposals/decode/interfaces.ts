@@ -46,7 +46,7 @@ export const INTERFACES = {
     withdrawReserves(address to, uint256 units); recall(address token, uint256 amount)
     withdrawTreasuryBEP20(address token, uint256 amount, address to); withdrawTreasuryBNB(uint256 native, address to)
     withdrawTreasuryToken(address token, uint256 amount, address to); withdrawTreasuryNative(uint256 native, address to)
-    _grantXVS(address to, uint256 units)
+    _grantXVS(address to, uint256 xvs)
     _grantComp(address to, uint256 comp); _setContributorCompSpeed(address to, uint256 compPerBlock)
     collectProtocol(address to, uint128, uint128); collectProtocolFees(address to, address token, uint256 amount)`,
   /** The target takes the amount from the caller, by an allowance. */

@@ -65,8 +65,8 @@ export interface Money {
   readonly amount: bigint | null;
   /** The number of the one NFT that is meant. */
   readonly nft?: bigint;
-  /** Compound's comptroller pays COMP without naming it. */
-  readonly isComp?: true;
+  /** What a comptroller pays without naming it. */
+  readonly reward?: "COMP" | "XVS";
   /** Set if the call does not name the token, so that `token` is only the contract that pays. */
   readonly isUnnamed?: true;
   /** What the shares are to be worth, if `token` is a vault's share and the call names only the vault's assets. */
@@ -261,21 +261,32 @@ const BLOCKS_A_YEAR = 2_628_000n;
 
 function moneyOf(call: DecodedCall, kind: FunctionKind, fields: Fields): Money {
   const target = changedBy(call);
-  const { native, units, amount = native ?? units, comp, compPerBlock, callersToken, from, nft } = fields;
+  const {
+    native,
+    units,
+    amount = native ?? units,
+    comp,
+    xvs,
+    compPerBlock,
+    callersToken,
+    from,
+    nft,
+  } = fields;
   if (typeof nft === "bigint") return { token: target, from: addressOr(from, call.caller), amount: 1n, nft };
 
   const token = native === undefined ? fields["token"] : ETHER;
-  const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? amount);
+  const paid = typeof compPerBlock === "bigint" ? compPerBlock * BLOCKS_A_YEAR : (comp ?? xvs ?? amount);
   const isComp = "comp" in fields || "compPerBlock" in fields;
+  const reward = isComp ? "COMP" : "xvs" in fields && "XVS";
   const isUnnamed = "units" in fields;
   // A contract that is told which token to pay out pays it itself.
-  const isOwnPayer = isComp || isUnnamed || (token !== undefined && kind !== "deposit");
+  const isOwnPayer = reward !== false || isUnnamed || (token !== undefined && kind !== "deposit");
 
   return {
     token: addressOr(token ?? callersToken, target),
     from: addressOr(from, isOwnPayer ? call.storage : call.caller),
     amount: typeof paid === "bigint" && paid < UNLIMITED ? paid : null,
-    ...(isComp ? { isComp } : {}),
+    ...(reward && { reward }),
     ...(isUnnamed ? { isUnnamed } : {}),
     ...(typeof fields.assets === "bigint" && fields.assets < UNLIMITED ? { assets: fields.assets } : {}),
   };

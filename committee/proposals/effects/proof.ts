@@ -199,7 +199,7 @@ function doubtEffect(effect: Effect, evidence: Evidence): Doubt[] {
   if (money !== undefined) {
     // A pool's rewards and reserves are the DAO's, and so is what the DAO has deposited.
     const isOfPool = watched.some(({ parts }) => parts.includes(money.from as Hex));
-    const isOfDao = money.isComp ?? money.isUnnamed ?? signature === AAVE_WITHDRAWAL;
+    const isOfDao = money.reward ?? money.isUnnamed ?? signature === AAVE_WITHDRAWAL;
     if (isOfPool && !isOfDao) return doubt("which may be the depositors' money, or a loan");
     if (kind === "approval" && backsOwnLoan(money.token, evidence))
       return doubt("which may back a loan of the DAO");

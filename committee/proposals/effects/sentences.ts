@@ -26,15 +26,15 @@ export type Vocabulary = Pick<ProposalSnapshot, "treasury" | "assets" | "publish
 
 /** "1,250 USDC". Any token can call itself USDC, so one that is not the treasury's stands here by its address. */
 export function amountOf(
-  { token: named, amount, isComp, nft }: Money,
+  { token: named, amount, reward, nft }: Money,
   { treasury, assets, chainId }: Vocabulary,
   isRemote = false,
 ): string {
   const token = assets[named]?.pays ?? named;
   const holding = isRemote ? undefined : treasury?.find((one) => one.token === token);
   const currency = isRemote ? "of that chain's currency" : nameCurrency(chainId);
-  const isBuiltIn = token === ETHER || isComp === true;
-  const name = holding?.symbol ?? (isBuiltIn ? (isComp ? "COMP" : currency) : token);
+  const isBuiltIn = token === ETHER || reward !== undefined;
+  const name = holding?.symbol ?? (isBuiltIn ? (reward ?? currency) : token);
   const decimals = holding?.decimals ?? (isBuiltIn ? 18 : (assets[token]?.decimals ?? null));
   if (amount === null) return `${name} without limit`;
   if (nft !== undefined || (!isRemote && assets[token]?.isNft)) return describeNfts(amount, name, nft);

@@ -66,8 +66,9 @@ const LEAST_ADDRESS = 2n ** 80n;
 /** Whether each word of the arguments is a small number, the largest one, or one of these addresses. */
 const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolean =>
   (body?.slice(2).match(/.{1,64}/g) ?? []).every((word) => {
-    const value = BigInt(`0x${word}`);
+    if (word.length < 64) return false;
 
+    const value = BigInt(`0x${word}`);
     return (
       value < LEAST_ADDRESS || value === MaxUint256 || (value < 2n ** 160n && isKnown(`0x${word.slice(-40)}`))
     );
@@ -75,14 +76,15 @@ const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolea
 
 /**
  * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
- * function counts as one on a pool's oracle or price source. On its other contracts it does unless it provably names no stranger.
- * Where the calls revert, which a stranger's code can choose, nothing shows which contracts are the pool's.
+ * function counts as one on a pool's oracle or price source. On its other contracts it does unless it provably names no stranger,
+ * and so it does on any contract that is told the pool, as a configurator is. Where the calls revert, which a stranger's code can choose, nothing shows which contracts are the pool's.
  */
 function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
   const { pools = [], reverts = null } = isRemote ? {} : (snapshot.simulation ?? {});
 
-  return pools.some(({ isWatched, parts, tokens, markets = [], oracles = [] }) => {
-    const isOfPool = parts.includes(target) || markets.includes(target) || (isWatched && reverts !== null);
+  return pools.some(({ pool, isWatched, parts, tokens, markets = [], oracles = [] }) => {
+    const mayConfigure = isWatched && (reverts !== null || body?.includes(pool.slice(2)) === true);
+    const isOfPool = parts.includes(target) || markets.includes(target) || mayConfigure;
     const isKnown = (one: Hex): boolean =>
       parts.includes(one) || tokens.includes(one) || isOwn(one, snapshot);
 

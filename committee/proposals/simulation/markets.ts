@@ -1,4 +1,6 @@
+import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
+import { answersOf } from "../../pool/probes.ts";
 import type { Ask, FindTerms, PoolTerms, Probe, Question } from "../../pool/probes.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { toAddress } from "../effects/observed.ts";
@@ -45,9 +47,22 @@ export async function readPriceSources({ probes }: PoolTerms, ask: Ask): Promise
   });
 }
 
-/** The same pool, whose price sources count as its oracles. */
-export const addPriceSources = async (terms: PoolTerms, ask: Ask): Promise<PoolTerms> => ({
+/** Of Compound v2's markets, and of Aave's pool. */
+const rateModelsAbi = new Abi([
+  "function interestRateModel() view returns (address)",
+  "function RESERVE_INTEREST_RATE_STRATEGY() view returns (address)",
+]);
+
+async function readRateModels({ parts }: PoolTerms, ask: Ask): Promise<Hex[]> {
+  const views = parts.flatMap((part) => Object.values(rateModelsAbi.at(part)).map((view) => view()));
+
+  return (await answersOf(views, ask)).filter((model) => model !== null);
+}
+
+/** The same pool, whose rate models count as its parts, and whose price sources as its oracles. */
+export const addWhatItReads = async (terms: PoolTerms, ask: Ask): Promise<PoolTerms> => ({
   ...terms,
+  parts: [...terms.parts, ...(await readRateModels(terms, ask))],
   oracles: [...new Set([...(terms.oracles ?? []), ...(await readPriceSources(terms, ask))])],
 });
 

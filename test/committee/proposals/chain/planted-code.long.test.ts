@@ -13,6 +13,7 @@ import {
 } from "ethers";
 import { decodeActions } from "../../../../committee/proposals/decode/calls.ts";
 import { isUnknown } from "../../../../committee/proposals/effects/unread.ts";
+import { scoreProposal } from "../../../../committee/proposals/score.ts";
 import { SLOTS } from "../../../../committee/proposals/simulation/watch.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { readVenusArtifact } from "../../../fixtures/adapters/venusArtifacts.ts";
@@ -111,12 +112,41 @@ describe("A proposal that plants unknown code", function () {
       expect([reverting.class, idle.class]).to.deep.equal(["Strict", "Elevated"]);
     });
 
-    it("is not Strict with a grant of XVS, which names a stranger too", async () => {
-      const told = await world.review([
-        act(world.pool.address, "_grantXVS(address,uint256)", world.opponent.address, 0),
-      ]);
+    it("takes a grant of XVS for a payment, and weighs it against the stock", async () => {
+      const { connection, pool, timelock, opponent, review } = world;
+      const xvs = await connection.ethers.deployContract("DemoToken", ["XVS", "XVS", 18]);
+      const asTimelock = await connection.ethers.getImpersonatedSigner(timelock);
+      const comptroller = new Contract(pool.address, ["function _setXVSToken(address)"], asTimelock);
+      await comptroller.getFunction("_setXVSToken")(xvs);
+      await xvs.mint(pool.address, parseEther("1000000"));
 
-      expect(told.class).not.to.equal("Strict");
+      const grant = (amount: string) =>
+        review([act(pool.address, "_grantXVS(address,uint256)", opponent.address, parseEther(amount))]);
+      const [small, whole] = [await grant("100"), await grant("1000000")];
+
+      expect(small.does.join()).to.contain("100 XVS");
+      expect(scoreProposal(whole.snapshot).scoreBps).to.be.above(scoreProposal(small.snapshot).scoreBps);
+    });
+
+    it("is Strict with an unknown function of a rate model, or of a contract that is told the pool", async () => {
+      const { connection, pool, weth, review } = world;
+      const abi = ["function interestRateModel() view returns (address)"];
+      const market = new Contract(weth.address, abi, connection.ethers.provider);
+      const model = (await market.getFunction("interestRateModel")()) as string;
+      const configurator = await aStrangersOldCode(world);
+      const snapshot = await connection.networkHelpers.takeSnapshot();
+
+      // It answers every call with a zero.
+      for (const target of [model, configurator])
+        await connection.networkHelpers.setCode(target, "0x60205ff3");
+      const told = [
+        await review([act(model, "setLens(address)", strange)]),
+        await review([act(configurator, "setLens(address,address)", pool.address, strange)]),
+      ];
+      await snapshot.restore();
+
+      for (const one of told)
+        expect([one.class, one.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
     });
 
     it("is only Elevated with an unknown function that names the pool's own market", async () => {

@@ -34,7 +34,7 @@ export async function findPastSection(
   const file = join(folder, FILE);
   const { settings, limits } = input.terms;
   const subject = [installation, ...Object.values(settings), ...Object.values(limits)].join(" ");
-  const search = [input.fromBlock, input.roundLength, ...(input.dao.pools ?? [])].join(" ");
+  const search = [input.fromBlock, input.roundLength, ...(input.dao.pools ?? []).toSorted()].join(" ");
 
   const stored = existsSync(file) ? storedSchema.safeParse(readJsonFile(file).json).data : undefined;
   if (stored !== undefined && (stored.subject ?? subject) === subject && (stored.search ?? search) === search)
