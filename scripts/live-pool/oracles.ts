@@ -1,5 +1,5 @@
 import { NOBODY } from "../../committee/chain/logs.ts";
-import { feedAbi } from "../../committee/lib/abi.ts";
+import { boundAbi, feedAbi } from "../../committee/lib/abi.ts";
 import { Abi } from "../../committee/lib/calls.ts";
 import type { View } from "../../committee/lib/calls.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -56,11 +56,20 @@ export async function readOracle(
     (await readOptionalViews(getters, at)).flatMap((answer) =>
       answer === null || answer === NOBODY ? [] : answer,
     );
-  const [feeds, rates, [description, round]] = await Promise.all([
+  const [feeds, rates, [description, round, bounded]] = await Promise.all([
     addressesOf(innerFeedsOf(source)),
     addressesOf(Object.values(rateGettersAbi.at(source)).map((getter) => getter())),
-    readOptionalViews([aggregatorAbi.at(source).description(), feedAbi.at(source).latestRoundData()], at),
+    readOptionalViews(
+      [
+        aggregatorAbi.at(source).description(),
+        feedAbi.at(source).latestRoundData(),
+        boundAbi.at(source).boundedFeed(),
+      ],
+      at,
+    ),
   ]);
+  if (bounded !== null && bounded !== NOBODY) return readOracle(bounded, at, unnamed, depth + 1);
+
   const words = typeof description === "string" ? description.slice(0, 200) : "";
   const isRate = /\b(?:exchange|redemption).?rate|\bfixed\b|fundamental|\bnav\b/i.test(words);
   const inner = await Promise.all(feeds.map((feed) => readOracle(feed, at, "", depth + 1)));

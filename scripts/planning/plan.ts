@@ -219,6 +219,12 @@ export class Plan {
     return this.at(name, address);
   }
 
+  /** Takes back the creation of a contract that nothing else in the plan needs. */
+  withdraw(id: string): void {
+    this.contracts.splice(0, Infinity, ...this.contracts.filter((one) => one.id !== id));
+    this.steps.splice(0, Infinity, ...this.steps.filter(({ creates }) => creates !== id));
+  }
+
   /** A contract of this source that is there. */
   at<Name extends string>(name: Name, address: string): ContractOf<Name> {
     return this.connect(address, readArtifact(name).interface);

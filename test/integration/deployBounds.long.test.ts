@@ -5,7 +5,7 @@ import { network } from "hardhat";
 import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import type { AaveOracle, CoreRateAdapter } from "../../types/ethers-contracts/index.ts";
 import { aFeed } from "../fixtures/aBound.ts";
-import { aTrial } from "../fixtures/aTrial.ts";
+import { FILE, aTrial } from "../fixtures/aTrial.ts";
 import { DAO, GREEN } from "../fixtures/anExample.ts";
 import type { Calls } from "../fixtures/anExample.ts";
 
@@ -115,6 +115,20 @@ describe("npx breakwater deploy with bounds on prices", function () {
 
     await sign();
     expect(await trial.check()).to.match(GREEN);
+  });
+
+  it("goes on with a change while one new bound does not fit", async () => {
+    const { bounds } = trial.read(FILE) as { bounds: Record<string, object> };
+    const line = { start: 2, since: 0, growthBps: 0 };
+    const renewed = { ...wstETH, line: { ...(wstETH["line"] as object), growthBps: 2_00 } };
+    setBounds({ wstETH: renewed, USDC: { ...bounds["USDC"], line } });
+
+    expect(await trial.deploy("deployer")).to.contain("bounds.USDC does not fit its sources now");
+    expect(readProposal().map(({ title }) => title)).to.deep.equal([
+      "Check the price of wstETH",
+      "Bound the price of wstETH",
+    ]);
+    setBounds(bounds);
   });
 
   it("renews a line with a new bound on the same feed", async () => {

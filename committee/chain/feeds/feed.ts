@@ -18,7 +18,7 @@ export interface FeedRound {
 
 /**
  * What price adapters call the feeds that they read: those of github.com/aave-dao/aave-price-feeds and of the
- * other protocols in pool/, and our `PriceBound`. An adapter with both of the first two has the second for its cap alone.
+ * other protocols in pool/, Moonwell's composite oracle, and our `PriceBound`. An adapter with both of the first two has the second for its cap alone.
  */
 const feedGettersAbi = new Abi([
   "function ASSET_TO_USD_AGGREGATOR() view returns (address)",
@@ -34,6 +34,9 @@ const feedGettersAbi = new Abi([
   "function stETHtoUSDPriceFeed() view returns (address)",
   "function BASE_FEED_1() view returns (address)",
   "function BASE_FEED_2() view returns (address)",
+  "function base() view returns (address)",
+  "function multiplier() view returns (address)",
+  "function secondMultiplier() view returns (address)",
   "function boundedFeed() view returns (address)",
 ]);
 

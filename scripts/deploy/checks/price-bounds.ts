@@ -1,33 +1,12 @@
 // What keeps `deploy` from creating or installing a bound.
-import { isError } from "ethers";
 import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { creationCode, readArtifact } from "../../planning/artifacts.ts";
 import { DeployError } from "../../planning/chain.ts";
-import { toBoundTerms } from "../../planning/schemas/price-bounds.ts";
 import { listSharers } from "../../protocols/shared-feeds.ts";
-import { explainWith, revertDataOf } from "../engine/reverts.ts";
 import { pinBlock } from "../targets/gate/dao/reader.ts";
 import type { OpenDeployment } from "../targets/pool/open.ts";
 import { BOUND_ID, readSource } from "../targets/pool/price-bounds.ts";
 import type { PlannedBound } from "../targets/pool/price-bounds.ts";
-
-/** The factory would drop the constructor's reason. */
-async function refuseUnfit({ plan }: OpenDeployment, bound: PlannedBound): Promise<void> {
-  const { symbol, address } = bound;
-  if ((await plan.provider.getCode(address)) !== "0x") return;
-
-  // A follower is tried on its leader's feed, because that bound may not stand yet.
-  const data = creationCode(readArtifact("PriceBound"), [toBoundTerms(bound)], new Map());
-  await plan.provider.call({ data }).catch((error: unknown) => {
-    if (!isError(error, "CALL_EXCEPTION")) throw error;
-
-    throw new DeployError(
-      `bounds.${symbol} does not fit its sources now (${explainWith(plan)(revertDataOf(error) ?? "0x")}): correct it, or wait if the token has lost its peg.`,
-      error,
-    );
-  });
-}
 
 async function refuseShared(
   { chain, input: { protocol, parameters } }: OpenDeployment,
@@ -73,18 +52,12 @@ async function refuseForgotten({
 export async function refuseBadBounds(deployment: OpenDeployment): Promise<void> {
   await refuseForgotten(deployment);
 
-  const open =
-    deployment.breakwater.priceBounds?.bounds.filter(({ address, present }) => present !== address) ?? [];
-  if (open.length === 0) return;
+  const { open = [] } = deployment.breakwater.priceBounds ?? {};
+  if (open.length > 0) await refuseShared(deployment, open);
+}
 
-  for (const bound of open) {
-    const { symbol, present, feed } = bound;
-    if (!bound.isOnItsFeed)
-      throw new DeployError(
-        `The pool reads ${symbol} from ${present}, and not from ${feed}: correct bounds.${symbol}, or remove it.`,
-      );
-
-    await refuseUnfit(deployment, bound);
-  }
-  await refuseShared(deployment, open);
+/** For a first deployment, where it is most likely a slip. A change may be urgent, and goes on without such a bound. */
+export function refuseUnfitBounds({ breakwater }: OpenDeployment): void {
+  const obstacles = breakwater.priceBounds?.bounds.flatMap(({ obstacle }) => obstacle ?? []) ?? [];
+  if (obstacles.length > 0) throw new DeployError(obstacles.join("\n"));
 }

@@ -6,7 +6,7 @@ import { CURVE_ADDRESSES, FACTORIES } from "../../../scripts/assess/draft/refere
 import { draft } from "../../../scripts/assess/draft/main.ts";
 import { checkAaveMarkets } from "../../../scripts/protocols/aave/checks.ts";
 import { checkBounds } from "../../../scripts/deploy/bounds.ts";
-import { refuseBadBounds } from "../../../scripts/deploy/checks/price-bounds.ts";
+import { refuseBadBounds, refuseUnfitBounds } from "../../../scripts/deploy/checks/price-bounds.ts";
 import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 import { openDeployment } from "../../../scripts/deploy/targets/pool/open.ts";
 import { Plan } from "../../../scripts/planning/plan.ts";
@@ -121,6 +121,7 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
     ])
       expect(text).to.match(line);
 
+    refuseUnfitBounds(deployment);
     await refuseBadBounds(deployment);
   });
 

@@ -2,7 +2,7 @@
 import { getAddress } from "ethers";
 import type { Block, PinnedReader } from "../../../../committee/chain/chain-reader.ts";
 import { aggregatorAbi } from "../../../../committee/chain/feeds/feed.ts";
-import { readOptionalViews } from "../../../../committee/chain/views.ts";
+import { readOptionalView, readOptionalViews } from "../../../../committee/chain/views.ts";
 import { readFeedsBehind } from "../../../../committee/jobs/tripwires/own-oracle.ts";
 import { boundAbi, feedAbi } from "../../../../committee/lib/abi.ts";
 import { Abi } from "../../../../committee/lib/calls.ts";
@@ -13,7 +13,7 @@ import type { Listing } from "../../../../committee/pool/protocol.ts";
 import { DOLLAR } from "../../../../committee/scoring/scores/pool/types.ts";
 import { UPTIME_FEEDS } from "../../../../committee/scoring/snapshot.ts";
 import type { Chain } from "../../../command-line/chain.ts";
-import { linkBehind } from "../../../live-pool/oracles.ts";
+import { linkBehind, readOracle } from "../../../live-pool/oracles.ts";
 import { requirePool } from "../../../live-pool/protocol.ts";
 import { familyOf, isPrincipalToken } from "../../../market-data/symbols.ts";
 import type { Link } from "../../../market-data/symbols.ts";
@@ -32,6 +32,9 @@ export const ASSUMED_GROWTH_BPS = 5_00;
 const NEAR = { rate: 0.004, market: 0.02 };
 const CEILING = 1.05;
 
+/** Wrappers that earn nothing, or pay it in more tokens. Any other may be near its coin only because it is young. */
+const PEGGED = /^(?:STETH|EETH|FRXETH|OETH|BETH|USDE|WBTC(?:\.E)?|CBBTC|TBTC|FBTC|BTCB|BTC\.B|RENBTC)$/i;
+
 /** Of Aave's adapters. */
 const ABI = new Abi([
   "function BASE_TO_USD_AGGREGATOR() view returns (address)",
@@ -41,7 +44,12 @@ const ABI = new Abi([
 ]);
 
 export type BoundChoice = { readonly reserve: Reserve } & (
-  | { readonly bound: BoundParameters; readonly isGrowthAssumed: boolean }
+  | {
+      readonly bound: BoundParameters;
+      readonly isGrowthAssumed: boolean;
+      /** Whether its base is a feed that the price did not rest on before. */
+      readonly isBaseNew: boolean;
+    }
   /** `why` is a clause. */
   | { readonly bound?: undefined; readonly why: string }
 );
@@ -96,7 +104,7 @@ async function findBase(
   return link.pricedBy === "market" ? ofPool : null;
 }
 
-/** The first reference feed that shares nothing with the bounded one, and counts in its unit. */
+/** The first reference feed of the market that shares nothing with the bounded one, and counts in its unit. */
 async function findWitness(
   { reserve, feed }: Candidate,
   price: number,
@@ -107,7 +115,15 @@ async function findWitness(
 
   for (const witness of seconds.sources[reserve.token]?.feeds ?? []) {
     const isApart = !(await readFeedsBehind(witness, at)).some((one) => own.includes(one));
-    if (isApart && Math.abs((await readPrice(witness, at)) / price - 1) <= NEAR.market)
+    const isOfMarket = !(await readOracle(witness, at)).hasRate;
+    const hasTime = (await readOptionalView(feedAbi.at(witness).latestRoundData(), at)) !== null;
+
+    if (
+      isApart &&
+      isOfMarket &&
+      hasTime &&
+      Math.abs((await readPrice(witness, at)) / price - 1) <= NEAR.market
+    )
       return { feed: getAddress(witness), ...(sequencer && { sequencer: getAddress(sequencer) }) };
   }
 
@@ -133,7 +149,11 @@ async function chooseBound(candidate: Candidate, inquiry: Inquiry): Promise<Boun
   if (base === feed) return leaveOut("it is priced by its coin's own feed");
   if (base === null) return leaveOut("no feed of the coin that it follows was found");
 
-  const pricedBy = link.pricedBy ?? "market";
+  // A price by rate gets a fixed floor, which would hide a collapse if any of its inputs were a market's price.
+  const isBaseRead = base !== undefined && (await readFeedsBehind(feed, at)).includes(base);
+  const { hasRate, isUnknown = false } = reserve.oracle;
+  const pricedBy = link.pricedBy === "rate" && hasRate && !isUnknown && isBaseRead ? "rate" : "market";
+
   const price = await readPrice(feed, at);
   const coins = price / (base === undefined ? 1 : await readPrice(base, at));
   const isNear = (value: number): boolean => Math.abs(coins / value - 1) <= NEAR[pricedBy];
@@ -143,9 +163,11 @@ async function chooseBound(candidate: Candidate, inquiry: Inquiry): Promise<Boun
   const hasFloor = pricedBy === "rate" ? found !== null : witness !== undefined;
   if (!hasFloor && (await hasCeiling(feed, at))) return leaveOut("its own cap is as good");
 
-  // A price by rate shows the rate itself. A price by the market has only its peg.
-  const isPegged = found === null && isNear(1) && familyOf(reserve.symbol)?.knownBy === "symbol";
-  if (found === null && !isPegged && !(pricedBy === "rate" && coins > 0))
+  // Without a rate or a peg, today's price stands for the rate, unless it is at a discount.
+  const isKnown = familyOf(reserve.symbol)?.knownBy === "symbol";
+  const isPegged = found === null && isKnown && (isStablecoin || PEGGED.test(reserve.symbol));
+  const isLikeRate = pricedBy === "rate" ? coins > 0 : isKnown && (coins > 1 || isNear(1));
+  if (found === null && !(isPegged ? isNear(1) : isLikeRate))
     return leaveOut("no known rate or peg fits its price");
 
   const growthBps = isPegged ? 0 : found && (await readGrowthBps({ ...found, feed }, inquiry));
@@ -154,6 +176,7 @@ async function chooseBound(candidate: Candidate, inquiry: Inquiry): Promise<Boun
   return {
     reserve,
     isGrowthAssumed: growthBps === null,
+    isBaseNew: base !== undefined && !isBaseRead,
     bound: {
       feed: getAddress(feed),
       base: base && getAddress(base),

@@ -15,6 +15,7 @@ export function describeBounds(choices: readonly BoundChoice[]): readonly string
     ({ bound }) => (bound.pricedBy === "rate" ? bound.rate : bound.witness) === undefined,
   );
   const assumed = bounded.filter(({ isGrowthAssumed }) => isGrowthAssumed);
+  const rebased = bounded.filter(({ isBaseNew }) => isBaseNew);
   const reasons = Map.groupBy(
     choices.filter((one) => one.bound === undefined),
     ({ why }) => why,
@@ -25,6 +26,8 @@ export function describeBounds(choices: readonly BoundChoice[]): readonly string
       `The pool will read the prices of ${name(bounded)} through bounds, which hold an error back from its first block on.`,
     floorless.length > 0 &&
       `For ${name(floorless)} that is only a ceiling. A floor needs the token's rate, or for a market price another maker's feed: name one with --second.`,
+    rebased.length > 0 &&
+      `The ceiling of ${name(rebased)} follows the pool's feed of the coin, so if that feed is too low, the wrapper is too low with it.`,
     assumed.length > 0 &&
       `The past yield of ${name(assumed)} could not be read, so the lines grow by ${percent(ASSUMED_GROWTH_BPS)} a year: correct "growthBps", or draft with an archive node.`,
     ...[...reasons].map(([why, some]) => `No bound for ${name(some)}: ${why}.`),

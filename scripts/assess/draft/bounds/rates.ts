@@ -26,6 +26,9 @@ const ABI = new Abi([
   "function getSnapshotTimestamp() view returns (uint256)",
 ]);
 
+/** Only the first shows Maple's impaired loans. */
+const VAULT_RATES = ["convertToExitAssets(uint256)", "convertToAssets(uint256)"];
+
 /** Of wstETH, rETH, cbETH and weETH. Each has 18 decimals. */
 const TOKEN_RATES = ["stEthPerToken()", "getExchangeRate()", "exchangeRate()", "getRate()"];
 
@@ -43,30 +46,26 @@ const toCall = ({ source, call, argument }: Rate): Call => ({
 const toNumber = (answer: unknown, { decimals }: Rate): number =>
   typeof answer === "string" && answer.length >= 66 ? Number(answer.slice(0, 66)) / 10 ** decimals : NaN;
 
-/** The token's own come first, because no admin of the pool can change them. */
+/** A floor on another rate than the price's could hide a loss, so the adapter's own is the only one where it has one. */
 async function listCandidates({ token, decimals }: Reserve, feed: Hex, at: PinnedReader): Promise<Rate[]> {
   const [held, ratioDecimals] = await Promise.all([
     addressAt(ABI.at(token).asset(), at),
     answerAt(ABI.at(feed).RATIO_DECIMALS(), at),
   ]);
+  if (ratioDecimals !== null)
+    return [{ source: getAddress(feed), call: "getRatio()", decimals: Number(ratioDecimals) }];
+
   const heldUnit = held === null ? NaN : await unitOf(held, at);
   const source = getAddress(token);
 
   return [
-    ...(heldUnit > 0
-      ? [
-          {
-            source,
-            call: "convertToAssets(uint256)",
-            argument: String(10n ** BigInt(decimals)),
-            decimals: Math.round(Math.log10(heldUnit)),
-          },
-        ]
-      : []),
+    ...(heldUnit > 0 ? VAULT_RATES : []).map((call) => ({
+      source,
+      call,
+      argument: String(10n ** BigInt(decimals)),
+      decimals: Math.round(Math.log10(heldUnit)),
+    })),
     ...TOKEN_RATES.map((call) => ({ source, call, decimals: 18 })),
-    ...(ratioDecimals === null
-      ? []
-      : [{ source: getAddress(feed), call: "getRatio()", decimals: Number(ratioDecimals) }]),
   ];
 }
 

@@ -1,6 +1,7 @@
 // Plans a PriceBound for each entry of `bounds`, and the calls that put it between the pool and its feed.
-import { dataSlice, getAddress } from "ethers";
+import { dataSlice, getAddress, isError } from "ethers";
 import { boundAbi } from "../../../../committee/lib/abi.ts";
+import { creationCode, readArtifact } from "../../../planning/artifacts.ts";
 import type { MarketInput } from "../../../planning/core.ts";
 import { addressFrom, orNull } from "../../../planning/listings.ts";
 import { ParametersError } from "../../../planning/parameters.ts";
@@ -9,6 +10,7 @@ import type { Plan, Step } from "../../../planning/plan.ts";
 import type { PriceSources, SourceSlot } from "../../../planning/price-sources.ts";
 import { toBoundTerms } from "../../../planning/schemas/price-bounds.ts";
 import type { BoundParameters } from "../../../planning/schemas/price-bounds.ts";
+import { explainWith, revertDataOf } from "../../engine/reverts.ts";
 
 /** The id of a bound in a plan. Other terms take a new one. */
 export const BOUND_ID = /^(.+)PriceBound$/;
@@ -24,8 +26,9 @@ export interface PlannedBound extends BoundParameters {
   readonly address: string;
   /** What the pool reads now. */
   readonly present: string;
-  /** False once the pool has turned to another feed, which the bound must not take back. */
-  readonly isOnItsFeed: boolean;
+  readonly isCreated: boolean;
+  /** Why it cannot be installed now, as a sentence. */
+  readonly obstacle: string | null;
   readonly steps: readonly Step[];
   readonly isInstalled: Step["isDone"];
 }
@@ -40,6 +43,21 @@ export async function readSource(
     throw new ParametersError(`The pool does not list ${symbol}: correct reserves.${symbol}.token.`);
 
   return getAddress(dataSlice(answer, 32 * index + 12, 32 * index + 32));
+}
+
+/** The factory would drop the constructor's reason. A follower is tried on its leader's feed, whose bound may not stand yet. */
+async function explainUnfit(plan: Plan, symbol: string, reviewed: BoundParameters): Promise<string | null> {
+  try {
+    await plan.provider.call({
+      data: creationCode(readArtifact("PriceBound"), [toBoundTerms(reviewed)], new Map()),
+    });
+    return null;
+  } catch (error) {
+    if (!isError(error, "CALL_EXCEPTION")) throw error;
+
+    const reason = explainWith(plan)(revertDataOf(error) ?? "0x");
+    return `bounds.${symbol} does not fit its sources now (${reason}): correct it, or remove it while the token is off its peg.`;
+  }
 }
 
 async function planBound(
@@ -57,6 +75,15 @@ async function planBound(
   const present = await readSource(plan, slot, symbol);
   const behind = (await addressFrom(plan, boundAbi.at(present).boundedFeed())) ?? present;
   const isInstalled = async (): Promise<boolean> => (await readSource(plan, slot, symbol)) === address;
+
+  // Once the pool has turned to another feed, the bound must not take it back.
+  const isCreated = (await plan.provider.getCode(address)) !== "0x";
+  const obstacle =
+    behind !== reviewed.feed
+      ? `The pool reads ${symbol} from ${present}, and not from ${reviewed.feed}: correct bounds.${symbol}, or remove it.`
+      : isCreated
+        ? null
+        : await explainUnfit(plan, symbol, reviewed);
 
   const check = callOf(bound, "requireSamePrice", [
     slot.question.to,
@@ -81,17 +108,20 @@ async function planBound(
     asset,
     address,
     present,
-    isOnItsFeed: behind === reviewed.feed,
+    isCreated,
+    obstacle,
     steps,
     isInstalled,
   };
 }
 
+const nameFamily = ({ symbol, follows = symbol }: PlannedBound): string => follows;
+
 /** The bounds that one proposal must install together: each with its followers, and as many as share an upgrade. */
 function listGroups(open: readonly PlannedBound[], most: number): PlannedBound[][] {
   const groups: PlannedBound[][] = [];
 
-  for (const family of Map.groupBy(open, ({ symbol, follows = symbol }) => follows).values()) {
+  for (const family of Map.groupBy(open, nameFamily).values()) {
     const last = groups.at(-1);
     if (last !== undefined && last.length + family.length <= most) last.push(...family);
     else groups.push(family);
@@ -110,15 +140,8 @@ function listSteps(open: readonly PlannedBound[], { planUpgrade }: PriceSources)
   });
 }
 
-function describeDifference({ symbol, address, present, feed, isOnItsFeed }: PlannedBound): string[] {
-  if (present === address) return [];
-
-  return [
-    isOnItsFeed
-      ? `the price of ${symbol} does not pass through its bound ${address} yet`
-      : `the pool reads ${symbol} from ${present}, and bounds.${symbol}.feed is ${feed}`,
-  ];
-}
+const describeDifference = ({ symbol, address, obstacle }: PlannedBound): string =>
+  obstacle ?? `the price of ${symbol} does not pass through its bound ${address} yet`;
 
 /** Null where the parameters have no bounds. */
 export async function planPriceBounds(plan: Plan, { market, parameters }: MarketInput) {
@@ -140,11 +163,18 @@ export async function planPriceBounds(plan: Plan, { market, parameters }: Market
     );
   }
 
-  const open = bounds.filter(({ address, present, isOnItsFeed }) => isOnItsFeed && present !== address);
+  // A bound that cannot be installed holds up only those that share its feed.
+  const missing = bounds.filter(({ address, present }) => present !== address);
+  const held = new Set(missing.filter(({ obstacle }) => obstacle !== null).map(nameFamily));
+  const open = missing.filter((one) => !held.has(nameFamily(one)));
+  for (const one of missing)
+    if (!one.isCreated && !open.includes(one)) plan.withdraw(`${one.symbol}PriceBound`);
+
   return {
     bounds,
+    open,
     contracts: sources.contracts,
     steps: listSteps(open, sources),
-    differences: bounds.flatMap(describeDifference),
+    differences: missing.map(describeDifference),
   };
 }

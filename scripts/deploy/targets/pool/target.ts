@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { checkBounds, refuseStuckWeights } from "../../bounds.ts";
 import { RatiosError, addBaselines } from "../../../planning/calm-values.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";
-import { refuseBadBounds } from "../../checks/price-bounds.ts";
+import { refuseBadBounds, refuseUnfitBounds } from "../../checks/price-bounds.ts";
 import { DeployError } from "../../../planning/chain.ts";
 import type { CollateralMarket } from "../../../planning/markets.ts";
 import { addressOf, openSteps } from "../../../planning/plan.ts";
@@ -129,6 +129,7 @@ export async function readPoolTarget(deployment: OpenDeployment, file: string): 
   refuseStuckWeights(parameters, members);
   await checkMarkets(deployment, policies.length > 0 ? guarded : []);
   await refuseFineSteps(deployment, markets);
+  refuseUnfitBounds(deployment);
   await refuseBadBounds(deployment);
 
   return toPoolTarget(deployment);
