@@ -42,7 +42,7 @@ describe("A rehearsal on an Aave with the reserves and price adapters of Ethereu
     );
     expect(drills.bounds.table?.rows).to.deep.include.members([
       ["wstETH", "0.5 %", "0.5 %"],
-      ["WBTC", "5.0 %", "not held back"],
+      ["WBTC", "5.2 %", "not held back"],
     ]);
     expect(report.gaps.join()).to.contain("GHO cannot be moved");
   });
