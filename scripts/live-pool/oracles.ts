@@ -20,6 +20,9 @@ const rateGettersAbi = new Abi([
   "function BASE_VAULT() view returns (address)",
 ]);
 
+export const rateProvidersOf = (adapter: Hex): readonly View<Hex>[] =>
+  Object.values(rateGettersAbi.at(adapter)).map((getter) => getter());
+
 /** How a feed describes itself: "ETH / USD". */
 export const PAIR = /([\w.+]{1,24})\s*\/\s*(\w{1,12})/;
 
@@ -58,7 +61,7 @@ export async function readOracle(
     );
   const [feeds, rates, [description, round, bounded]] = await Promise.all([
     addressesOf(innerFeedsOf(source)),
-    addressesOf(Object.values(rateGettersAbi.at(source)).map((getter) => getter())),
+    addressesOf(rateProvidersOf(source)),
     readOptionalViews(
       [
         aggregatorAbi.at(source).description(),

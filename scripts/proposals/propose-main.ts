@@ -131,6 +131,7 @@ async function askForCondition(options: ProposeOptions, dao: Dao, chainId: numbe
     chainId,
     now: Date.now(),
   });
+  mkdirSync(out, { recursive: true });
   writeFileSync(path, `${JSON.stringify(batch, null, 2)}\n`);
 
   return `${refusal} Or send the transaction in ${path} from any account, or with Safe's Transaction Builder, and run this again.`;
@@ -154,7 +155,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       { options, text, calls, key },
       reviewer,
     );
-    if (out !== undefined) clearFolder(out, options.calls);
+    if (out !== undefined) clearFolder(out, options);
     if (!json) process.stdout.write(asText(review));
     if (reverts)
       throw new ReviewError(
@@ -183,12 +184,13 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
 }
 
 /** No file of an earlier run may pass for a part of this one. Each was claimed as ours at the start. */
-function clearFolder(folder: string, input: string | undefined): void {
-  const kept = input && realpathSync(input);
+function clearFolder(folder: string, { file, calls }: ProposeOptions): void {
+  const inputs = [file, calls].flatMap((one) =>
+    one !== undefined && existsSync(one) ? realpathSync(one) : [],
+  );
 
-  mkdirSync(folder, { recursive: true });
   for (const path of [...FILES, CREATION_FILE].map((name) => join(folder, name)))
-    if (existsSync(path) && realpathSync(path) !== kept) rmSync(path);
+    if (existsSync(path) && !inputs.includes(realpathSync(path))) rmSync(path);
 }
 
 interface Written {
@@ -220,6 +222,7 @@ function write(folder: string, { draft, review, propose, dao, chainId, safe }: W
       now: Date.now(),
     });
   const texts = [`<!-- ${MARK} -->\n\n${asMarkdown(review)}`, calls, batch];
+  mkdirSync(folder, { recursive: true });
   return FILES.flatMap((name, i) => {
     const [path, text] = [join(folder, name), texts[i]];
     if (text === undefined) return [];

@@ -117,17 +117,13 @@ describe("npx breakwater deploy with bounds on prices", function () {
     expect(await trial.check()).to.match(GREEN);
   });
 
-  it("goes on with a change while one new bound does not fit", async () => {
+  it("refuses a renewal that does not fit, because the old bound stands", async () => {
     const { bounds } = trial.read(FILE) as { bounds: Record<string, object> };
     const line = { start: 2, since: 0, growthBps: 0 };
-    const renewed = { ...wstETH, line: { ...(wstETH["line"] as object), growthBps: 2_00 } };
-    setBounds({ wstETH: renewed, USDC: { ...bounds["USDC"], line } });
 
-    expect(await trial.deploy("deployer")).to.contain("bounds.USDC does not fit its sources now");
-    expect(readProposal().map(({ title }) => title)).to.deep.equal([
-      "Check the price of wstETH",
-      "Bound the price of wstETH",
-    ]);
+    expect(await refusalOf({ ...bounds, USDC: { ...bounds["USDC"], line } })).to.contain(
+      "bounds.USDC does not fit its sources now",
+    );
     setBounds(bounds);
   });
 
@@ -163,5 +159,24 @@ describe("npx breakwater deploy with bounds on prices", function () {
 
     expect(await trial.deploy("deployer")).to.contain("Everything stands as planned");
     expect(await oracle.getSourceOfAsset(tokenOf("wstETH"))).to.equal(adapter.target);
+  });
+
+  it("goes on with a change while a new bound does not fit, be it created or not", async () => {
+    const feed = await aFeed(connection, 1.07, 8, "USDC / USD");
+    const USDC = { feed: feed.address, pricedBy: "market", line: { start: 1, since: 0, growthBps: 0 } };
+    await oracle.setAssetSources([tokenOf("USDC")], [feed.address]);
+    setBounds({ wstETH, USDC });
+
+    for (const [price, calls] of [
+      [1.07, 2],
+      [1, 4],
+      [1.07, 2],
+    ] as const) {
+      await feed.set(price);
+      const told = await trial.deploy("deployer");
+
+      expect(told.includes("bounds.USDC does not fit its sources now")).to.equal(price !== 1);
+      expect(readProposal()).to.have.length(calls);
+    }
   });
 });

@@ -52,7 +52,11 @@ async function refuseForgotten({
 export async function refuseBadBounds(deployment: OpenDeployment): Promise<void> {
   await refuseForgotten(deployment);
 
-  const { open = [] } = deployment.breakwater.priceBounds ?? {};
+  // Without its renewal, the record would forget the bound that the pool reads.
+  const { open = [], bounds = [] } = deployment.breakwater.priceBounds ?? {};
+  if (bounds.some((one) => one.isRenewal && !one.isCreated && !open.includes(one)))
+    refuseUnfitBounds(deployment);
+
   if (open.length > 0) await refuseShared(deployment, open);
 }
 

@@ -23,7 +23,7 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
   let endpoint: Endpoint;
   let text: string;
   let bounds: Record<string, BoundParameters>;
-  let feeds: Record<"weETH" | "cbETH" | "rsETH", Feed>;
+  let feeds: Record<"weETH" | "cbETH" | "rsETH" | "ETHx", Feed>;
 
   const readPrice = async (symbol: string): Promise<number> =>
     Number(await core.aave.oracle.getAssetPrice(core.tokens[symbol]!)) / 1e8;
@@ -72,6 +72,7 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
     feeds = {
       weETH: await aFeed(connection, 1.08, 8, "Redstone Price Feed"),
       cbETH: await aFeed(connection, 1.12 * eth, 8, "cbETH / USD"),
+      ETHx: await aFeed(connection, 1.06 * eth, 8, "ETHx / USD"),
       rsETH: await aFeed(connection, 1.055 * eth, 8, ""),
     };
     const composed = await ethers.deployContract("CoreComposedAdapter", [
@@ -92,6 +93,17 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
       "base()": BigInt(ofEth),
       "multiplier()": BigInt(multiplier.address),
     });
+
+    const provider = await aFeed(connection, 1.06, 18, "ETHx / ETH");
+    await setSource("ETHx", feeds.ETHx.address);
+    await addViews(core.tokens["ETHx"]!, { "getRate()": parseEther("1.06") });
+    await addViews(feeds.ETHx.address, {
+      "assetToBaseAggregator()": BigInt(ofEth),
+      "ratioProvider()": BigInt(provider.address),
+    });
+
+    await setSource("rETH", (await aFeed(connection, 1.03 * eth, 8, "rETH / USD")).address);
+    await addViews(core.tokens["rETH"]!, { "getExchangeRate()": parseEther("1.12") });
 
     await setSource("ezETH", (await aFeed(connection, 1.018 * eth, 8, "ezETH / USD")).address);
 
@@ -117,6 +129,17 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
 
   it("show a collapse on a feed whose description names no pair", async () => {
     expect(await measureShare("weETH", () => feeds.weETH.set(0.54))).to.equal(0.5);
+  });
+
+  it("show a collapse behind an adapter whose provider of the ratio is a market's feed", async () => {
+    const half = (await readPrice("ETHx")) / 2;
+
+    expect(await measureShare("ETHx", () => feeds.ETHx.set(half))).to.equal(0.5);
+  });
+
+  it("leave out a wrapper that trades below its rate", () => {
+    expect(bounds).not.to.have.property("rETH");
+    expect(text).to.match(/^No bound for rETH: its price is off its rate/m);
   });
 
   it("take no feed of an exchange rate for a witness of the market", async () => {

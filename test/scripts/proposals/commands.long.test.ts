@@ -459,6 +459,27 @@ describe("The commands about proposals", function () {
       expect([code, existsSync(join(world.folder, "idle"))]).to.deep.equal([1, false]);
     });
 
+    it("takes an earlier run's files away when it refuses, but never its own input", async () => {
+      const place = [
+        "--rpc",
+        world.rpc,
+        "--pool",
+        world.pool,
+        "--governor",
+        world.governor,
+        "--out",
+        "again",
+      ];
+      await world.breakwater("propose", world.write("sound.md", "# Lower\nWETH's LTV to 78 %"), ...place);
+      expect(existsSync(join(world.folder, "again/calls.json"))).to.equal(true);
+
+      const text = "# Raise\n> Check it with npx breakwater propose.\nWETH's liquidation bonus to 40 %";
+      const { code } = await world.breakwater("propose", world.write("again/proposal.md", text), ...place);
+
+      const isLeft = (name: string): boolean => existsSync(join(world.folder, "again", name));
+      expect([code, isLeft("calls.json"), isLeft("proposal.md")]).to.deep.equal([1, false, true]);
+    });
+
     it("leaves a file alone that it did not write", async () => {
       world.write("calls.json", "mine");
       const { stderr } = await propose("WETH's LTV to 78 %", "--governor", world.governor, "--out", ".");

@@ -23,7 +23,7 @@ import type { Market, Reserve } from "../../../protocols/draft.ts";
 import { listSharers } from "../../../protocols/shared-feeds.ts";
 import { backsLoans } from "../choices.ts";
 import type { SecondPrices } from "../reference-prices.ts";
-import { findRate, readGrowthBps } from "./rates.ts";
+import { findRate, isRateKnown, readGrowthBps } from "./rates.ts";
 
 /** Too high a guess only loosens the ceiling, and nodes alert once the rate is 1 % off the line. */
 export const ASSUMED_GROWTH_BPS = 5_00;
@@ -152,7 +152,8 @@ async function chooseBound(candidate: Candidate, inquiry: Inquiry): Promise<Boun
   // A price by rate gets a fixed floor, which would hide a collapse if any of its inputs were a market's price.
   const isBaseRead = base !== undefined && (await readFeedsBehind(feed, at)).includes(base);
   const { hasRate, isUnknown = false } = reserve.oracle;
-  const pricedBy = link.pricedBy === "rate" && hasRate && !isUnknown && isBaseRead ? "rate" : "market";
+  const isUnderstood = hasRate && !isUnknown && isBaseRead && (await isRateKnown(reserve.token, feed, at));
+  const pricedBy = link.pricedBy === "rate" && isUnderstood ? "rate" : "market";
 
   const price = await readPrice(feed, at);
   const coins = price / (base === undefined ? 1 : await readPrice(base, at));
@@ -162,6 +163,13 @@ async function chooseBound(candidate: Candidate, inquiry: Inquiry): Promise<Boun
   const witness = pricedBy === "market" ? await findWitness(candidate, price, inquiry) : undefined;
   const hasFloor = pricedBy === "rate" ? found !== null : witness !== undefined;
   if (!hasFloor && (await hasCeiling(feed, at))) return leaveOut("its own cap is as good");
+
+  if (
+    found === null &&
+    !isStablecoin &&
+    (await findRate(candidate, (value) => value > 0, chain, at)) !== null
+  )
+    return leaveOut("its price is off its rate, and a line from there would hold its recovery back");
 
   // Without a rate or a peg, today's price stands for the rate, unless it is at a discount.
   const isKnown = familyOf(reserve.symbol)?.knownBy === "symbol";

@@ -4,23 +4,26 @@ import type { Block, PinnedReader } from "../../../../committee/chain/chain-read
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import { quantity } from "../../../../committee/chain/rpc.ts";
 import { readMany, readOptionalViews } from "../../../../committee/chain/views.ts";
+import { readFeedsBehind } from "../../../../committee/jobs/tripwires/own-oracle.ts";
 import { Abi } from "../../../../committee/lib/calls.ts";
 import type { Call } from "../../../../committee/lib/calls.ts";
 import { BreakwaterError } from "../../../../committee/lib/errors.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
-import { addressAt, answerAt, unitOf } from "../../../../committee/pool/gauge.ts";
+import { addressAt, unitOf } from "../../../../committee/pool/gauge.ts";
 import type { Past } from "../../../../committee/pool/past.ts";
 import type { Chain } from "../../../command-line/chain.ts";
+import { rateProvidersOf } from "../../../live-pool/oracles.ts";
 import { MOST_GROWTH_BPS } from "../../../planning/schemas/price-bounds.ts";
 import type { BoundParameters } from "../../../planning/schemas/price-bounds.ts";
 import type { Reserve } from "../../../protocols/draft.ts";
 
 export type Rate = NonNullable<BoundParameters["rate"]>;
 
-/** Of Aave's PriceCapAdapterBase, whose ratio is the one before its cap, and of ERC-4626. */
+/** Of Aave's and Compound's capped adapters, whose ratio is the one before the cap, and of ERC-4626. */
 const ABI = new Abi([
   "function RATIO_DECIMALS() view returns (uint8)",
+  "function ratioDecimals() view returns (uint8)",
   "function asset() view returns (address)",
   "function getSnapshotRatio() view returns (uint256)",
   "function getSnapshotTimestamp() view returns (uint256)",
@@ -46,11 +49,30 @@ const toCall = ({ source, call, argument }: Rate): Call => ({
 const toNumber = (answer: unknown, { decimals }: Rate): number =>
   typeof answer === "string" && answer.length >= 66 ? Number(answer.slice(0, 66)) / 10 ** decimals : NaN;
 
+async function readRatioDecimals(feed: Hex, at: PinnedReader): Promise<bigint | null> {
+  const [ofAave, ofCompound] = await readOptionalViews(
+    [ABI.at(feed).RATIO_DECIMALS(), ABI.at(feed).ratioDecimals()],
+    at,
+  );
+
+  return ofAave ?? ofCompound;
+}
+
+/** False where an adapter hides its ratio, and takes it from another contract than the token. That may be a market's feed. */
+export async function isRateKnown(token: Hex, feed: Hex, at: PinnedReader): Promise<boolean> {
+  if ((await readRatioDecimals(feed, at)) !== null) return true;
+
+  const getters = (await readFeedsBehind(feed, at)).flatMap(rateProvidersOf);
+  const providers = await Promise.all(getters.map((getter) => addressAt(getter, at)));
+
+  return providers.every((one) => one === null || one === token);
+}
+
 /** A floor on another rate than the price's could hide a loss, so the adapter's own is the only one where it has one. */
 async function listCandidates({ token, decimals }: Reserve, feed: Hex, at: PinnedReader): Promise<Rate[]> {
   const [held, ratioDecimals] = await Promise.all([
     addressAt(ABI.at(token).asset(), at),
-    answerAt(ABI.at(feed).RATIO_DECIMALS(), at),
+    readRatioDecimals(feed, at),
   ]);
   if (ratioDecimals !== null)
     return [{ source: getAddress(feed), call: "getRatio()", decimals: Number(ratioDecimals) }];

@@ -3,7 +3,7 @@ import { DeployError } from "../../../planning/chain.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { checkDeployment, checkPolicy } from "../../checks/deployment.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";
-import { refuseBadBounds } from "../../checks/price-bounds.ts";
+import { refuseBadBounds, refuseUnfitBounds } from "../../checks/price-bounds.ts";
 import { showDifferences } from "../../engine/show.ts";
 import type { Simulation, Target } from "../../engine/target.ts";
 import { listLimitLifts } from "../pool/cap-limits.ts";
@@ -58,6 +58,7 @@ export async function readChangeTarget(
         return `Everything stands as planned. ${deployment.folder}/ has the addresses.`;
 
       await refuseFineSteps(deployment, markets);
+      refuseUnfitBounds(deployment);
       throw new DeployError(CANNOT_MEND);
     },
   };

@@ -1,5 +1,6 @@
 // Plans a PriceBound for each entry of `bounds`, and the calls that put it between the pool and its feed.
 import { dataSlice, getAddress, isError } from "ethers";
+import type { TransactionRequest } from "ethers";
 import { boundAbi } from "../../../../committee/lib/abi.ts";
 import { creationCode, readArtifact } from "../../../planning/artifacts.ts";
 import type { MarketInput } from "../../../planning/core.ts";
@@ -27,6 +28,8 @@ export interface PlannedBound extends BoundParameters {
   /** What the pool reads now. */
   readonly present: string;
   readonly isCreated: boolean;
+  /** Whether the pool reads a bound now. */
+  readonly isRenewal: boolean;
   /** Why it cannot be installed now, as a sentence. */
   readonly obstacle: string | null;
   readonly steps: readonly Step[];
@@ -46,17 +49,19 @@ export async function readSource(
 }
 
 /** The factory would drop the constructor's reason. A follower is tried on its leader's feed, whose bound may not stand yet. */
-async function explainUnfit(plan: Plan, symbol: string, reviewed: BoundParameters): Promise<string | null> {
+const toCreation = (reviewed: BoundParameters): TransactionRequest => ({
+  data: creationCode(readArtifact("PriceBound"), [toBoundTerms(reviewed)], new Map()),
+});
+
+async function explainUnfit(plan: Plan, symbol: string, trial: TransactionRequest): Promise<string | null> {
   try {
-    await plan.provider.call({
-      data: creationCode(readArtifact("PriceBound"), [toBoundTerms(reviewed)], new Map()),
-    });
+    await plan.provider.call(trial);
     return null;
   } catch (error) {
     if (!isError(error, "CALL_EXCEPTION")) throw error;
 
     const reason = explainWith(plan)(revertDataOf(error) ?? "0x");
-    return `bounds.${symbol} does not fit its sources now (${reason}): correct it, or remove it while the token is off its peg.`;
+    return `bounds.${symbol} does not fit its sources now (${reason}): correct it, or wait while the token is off its peg.`;
   }
 }
 
@@ -76,15 +81,6 @@ async function planBound(
   const behind = (await addressFrom(plan, boundAbi.at(present).boundedFeed())) ?? present;
   const isInstalled = async (): Promise<boolean> => (await readSource(plan, slot, symbol)) === address;
 
-  // Once the pool has turned to another feed, the bound must not take it back.
-  const isCreated = (await plan.provider.getCode(address)) !== "0x";
-  const obstacle =
-    behind !== reviewed.feed
-      ? `The pool reads ${symbol} from ${present}, and not from ${reviewed.feed}: correct bounds.${symbol}, or remove it.`
-      : isCreated
-        ? null
-        : await explainUnfit(plan, symbol, reviewed);
-
   const check = callOf(bound, "requireSamePrice", [
     slot.question.to,
     slot.question.data,
@@ -102,6 +98,13 @@ async function planBound(
     },
   ];
 
+  // Once the pool has turned to another feed, the bound must not take it back.
+  const isCreated = (await plan.provider.getCode(address)) !== "0x";
+  const obstacle =
+    behind === reviewed.feed
+      ? await explainUnfit(plan, symbol, isCreated ? check : toCreation(reviewed))
+      : `The pool reads ${symbol} from ${present}, and not from ${reviewed.feed}: correct bounds.${symbol}, or remove it.`;
+
   return {
     ...reviewed,
     symbol,
@@ -109,7 +112,8 @@ async function planBound(
     address,
     present,
     isCreated,
-    obstacle,
+    isRenewal: behind !== present,
+    obstacle: present === address ? null : obstacle,
     steps,
     isInstalled,
   };
