@@ -96,6 +96,15 @@ describe("FundsRehearsal", () => {
     expect(await token.balanceOf(rehearsal)).to.equal(50n);
   });
 
+  it("notices a vault that pays out another token than the edge's", async () => {
+    const { rehearsal, source, terms } = await withShares();
+    const asset = await ethers.deployContract("DemoToken", ["Other", "OTH", 18]);
+
+    await expect(rehearsal.redeem(source, { ...terms, asset }))
+      .to.be.revertedWithCustomError(rehearsal, "TrialWithoutEffect")
+      .withArgs(source);
+  });
+
   it("moves the holder's assets from one vault to the other", async () => {
     const { rehearsal, source, sink, holder, terms } = await withShares();
 

@@ -88,7 +88,9 @@ describe("TreasuryRebalancer, what stops an edge", () => {
 
   it("does nothing once the market's event is another: its thresholds were for the old one", async () => {
     const { rebalancer, edgeId, rounds, scripted, market } = await load();
+    expect(await rebalancer.hasEvent(edgeId)).to.equal(true);
     await scripted.list({ ...market, threshold: 10_00 });
+    expect(await rebalancer.hasEvent(edgeId)).to.equal(false);
     const tx = await rounds(2, 90_00);
     await expect(tx).to.emit(rebalancer, "EdgeSkipped").withArgs(edgeId, REASON.eventChanged, "0x");
     await expect(tx).not.to.emit(rebalancer, "RoundCounted");

@@ -470,7 +470,7 @@ describe("The commands about proposals", function () {
         "--out",
         "again",
       ];
-      await world.breakwater("propose", world.write("sound.md", "# Lower\nWETH's LTV to 78 %"), ...place);
+      await world.breakwater("propose", world.write("sound.md", "# Freeze\nfreeze WETH"), ...place);
       expect(existsSync(join(world.folder, "again/calls.json"))).to.equal(true);
 
       const text = "# Raise\n> Check it with npx breakwater propose.\nWETH's liquidation bonus to 40 %";
