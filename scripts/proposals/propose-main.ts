@@ -43,6 +43,11 @@ import { keepTalking, say } from "../command-line/terminal.ts";
 
 /** What marks a file as one that `propose` wrote. */
 const MARK = "breakwater propose";
+
+/** A user's own text may mention the command. */
+const isOurs = (text: string): boolean =>
+  text.startsWith(`<!-- ${MARK} -->`) ||
+  ["madeBy", "name"].some((key) => text.includes(`"${key}": "${MARK}"`));
 const FILES = ["proposal.md", "calls.json", "safe-transaction-builder.json"] as const;
 const CREATION_FILE = "create-condition.json";
 
@@ -142,7 +147,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
   const text = readWishes(file, options.calls !== undefined);
   const calls = options.calls === undefined ? undefined : readDraftFile(options.calls);
   for (const name of out === undefined ? [] : [...FILES, CREATION_FILE])
-    claimFile(join(out ?? "", name), (written) => written.includes(MARK), "name another folder with --out");
+    claimFile(join(out ?? "", name), isOurs, "name another folder with --out");
   const key =
     options.key === undefined ? undefined : await sending.readKey(options.key, options["password-file"]);
   const chain = await openChain(options.rpc, options.multicall);
@@ -155,7 +160,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       { options, text, calls, key },
       reviewer,
     );
-    if (out !== undefined) clearFolder(out, options);
+    if (out !== undefined) clearFolder(out, options.calls);
     if (!json) process.stdout.write(asText(review));
     if (reverts)
       throw new ReviewError(
@@ -184,13 +189,11 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
 }
 
 /** No file of an earlier run may pass for a part of this one. Each was claimed as ours at the start. */
-function clearFolder(folder: string, { file, calls }: ProposeOptions): void {
-  const inputs = [file, calls].flatMap((one) =>
-    one !== undefined && existsSync(one) ? realpathSync(one) : [],
-  );
+function clearFolder(folder: string, input: string | undefined): void {
+  const kept = input && realpathSync(input);
 
   for (const path of [...FILES, CREATION_FILE].map((name) => join(folder, name)))
-    if (existsSync(path) && !inputs.includes(realpathSync(path))) rmSync(path);
+    if (existsSync(path) && realpathSync(path) !== kept) rmSync(path);
 }
 
 interface Written {

@@ -149,6 +149,11 @@ describe("npx breakwater deploy with bounds on prices", function () {
   });
 
   it("forgets no bound that the pool still reads, and gives the call that removes it", async () => {
+    // This renewal is created and recorded, and never installed.
+    const { bounds } = trial.read(FILE) as { bounds: Record<string, object> };
+    setBounds({ ...bounds, wstETH: { ...wstETH, line: { ...(wstETH["line"] as object), growthBps: 1_00 } } });
+    await trial.deploy("deployer");
+
     for (const symbol of ["wstETH", "USDC"]) {
       const refusal = await refusalOf(undefined);
       const [, to = "", data = ""] = /to (0x\w+)\n {2}data (0x\w+)/.exec(refusal)!;

@@ -34,6 +34,7 @@ const feedGettersAbi = new Abi([
   "function stETHtoUSDPriceFeed() view returns (address)",
   "function BASE_FEED_1() view returns (address)",
   "function BASE_FEED_2() view returns (address)",
+  "function marketAggregator() view returns (address)",
   "function base() view returns (address)",
   "function multiplier() view returns (address)",
   "function secondMultiplier() view returns (address)",

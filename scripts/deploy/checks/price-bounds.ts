@@ -1,7 +1,9 @@
 // What keeps `deploy` from creating or installing a bound.
 import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
+import { boundAbi } from "../../../committee/lib/abi.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { DeployError } from "../../planning/chain.ts";
+import { addressFrom } from "../../planning/listings.ts";
 import { listSharers } from "../../protocols/shared-feeds.ts";
 import { pinBlock } from "../targets/gate/dao/reader.ts";
 import type { OpenDeployment } from "../targets/pool/open.ts";
@@ -34,17 +36,24 @@ async function refuseForgotten({
   input: { protocol, parameters },
   recorded,
 }: OpenDeployment): Promise<void> {
-  for (const [id, { address }] of Object.entries(recorded)) {
+  for (const id of Object.keys(recorded)) {
     const [, symbol = ""] = BOUND_ID.exec(id) ?? [];
     const token = protocol.tokens[symbol];
     if (token === undefined || parameters.bounds?.[symbol] !== undefined) continue;
 
-    const slot = await (await protocol.openPriceSources?.())?.locate(symbol, token);
-    if (slot === undefined || (await readSource(plan, slot, symbol)) !== address) continue;
+    const sources = await protocol.openPriceSources?.();
+    if (sources === undefined) continue;
 
-    const { to, data } = slot.callToSet(await plan.at("PriceBound", address).boundedFeed());
+    // The record may name a renewal that was never installed.
+    const slot = await sources.locate(symbol, token);
+    const address = await readSource(plan, slot, symbol);
+    const feed = await addressFrom(plan, boundAbi.at(address).boundedFeed());
+    if (!feed) continue;
+
+    const calls = [slot.callToSet(feed), sources.planUpgrade?.(() => Promise.resolve(false)) ?? []].flat();
+    const lines = calls.map(({ to, data }) => `\n  to ${to}\n  data ${data}`);
     throw new DeployError(
-      `The price of ${symbol} still passes through the bound ${address}. Keep bounds.${symbol} until ${protocol.name}'s admin has removed it with this call:\n  to ${to}\n  data ${data}`,
+      `The price of ${symbol} still passes through the bound ${address}. Keep bounds.${symbol} until ${protocol.name}'s admin has removed it by calling:${lines.join("")}`,
     );
   }
 }

@@ -28,7 +28,7 @@ const findSaved = ({ unprotectedUsd }: Pick<Row, "unprotectedUsd">, lostUsd: num
 /** Each part is credited with what it saves beyond those before it. */
 function nameParts({ unprotectedUsd, earlierUsd, withoutNodesUsd, nowUsd, freeze }: Row): string {
   const parts = [
-    ["scores", unprotectedUsd - earlierUsd],
+    ["bounds and scores", unprotectedUsd - earlierUsd],
     ["caps", earlierUsd - withoutNodesUsd],
     [freeze ? `${freeze.rule} after ${freeze.second} s` : "later scores", withoutNodesUsd - nowUsd],
   ] as const;
@@ -53,7 +53,14 @@ export function drawTable(rows: readonly Row[]): string {
   if (rows.length === 0) return "";
 
   const amounts = ["reportedUsd", "unprotectedUsd", "earlierUsd", "nowUsd"] as const;
-  const head = ["USD million", "replayed on", "reported", "without Breakwater", "alerts alone", "defaults"];
+  const head = [
+    "USD million",
+    "replayed on",
+    "reported",
+    "without Breakwater",
+    "bounds and alerts",
+    "defaults",
+  ];
   const lines = rows.map((row) => [
     row.title,
     PROTOCOLS[row.protocol] ?? row.protocol,
@@ -79,7 +86,7 @@ export function drawTable(rows: readonly Row[]): string {
     "",
     describe("The defaults", now),
     describe(
-      "Alerts alone",
+      "Bounds and alerts",
       sumUp(rows, (row) => row.earlierUsd),
     ),
     "",

@@ -30,7 +30,12 @@ async function aVault() {
     const at = { reader: rpc, multicall, blockHash: block.hash, signal };
     const asset = { reserve: { token, decimals: 18 } as Reserve, feed: token };
 
-    const found = await findRate(asset, (value) => Math.abs(value / price - 1) < 0.004, { rpc } as Chain, at);
+    const found = await findRate(
+      asset,
+      (value) => Math.abs(value / price - 1) < 0.004,
+      { rpc } as unknown as Chain,
+      at,
+    );
     const growthBps =
       found &&
       (await readGrowthBps({ ...found, feed: token }, { past: new Past(rpc, block, at), block, at }));

@@ -102,7 +102,14 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
       "ratioProvider()": BigInt(provider.address),
     });
 
-    await setSource("rETH", (await aFeed(connection, 1.03 * eth, 8, "rETH / USD")).address);
+    const discounted = (await aFeed(connection, 1.03 * eth, 8, "rETH / USD")).address;
+    await setSource("rETH", discounted);
+    await addViews(discounted, {
+      "assetToBaseAggregator()": BigInt(ofEth),
+      "ratioProvider()": BigInt(core.tokens["rETH"]!),
+      "getRatio()": parseEther("1.03"),
+      "ratioDecimals()": 18n,
+    });
     await addViews(core.tokens["rETH"]!, { "getExchangeRate()": parseEther("1.12") });
 
     await setSource("ezETH", (await aFeed(connection, 1.018 * eth, 8, "ezETH / USD")).address);
@@ -137,7 +144,7 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
     expect(await measureShare("ETHx", () => feeds.ETHx.set(half))).to.equal(0.5);
   });
 
-  it("leave out a wrapper that trades below its rate", () => {
+  it("leave out a wrapper that trades below its rate, even if its adapter takes that for the ratio", () => {
     expect(bounds).not.to.have.property("rETH");
     expect(text).to.match(/^No bound for rETH: its price is off its rate/m);
   });

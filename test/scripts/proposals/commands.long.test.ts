@@ -473,11 +473,12 @@ describe("The commands about proposals", function () {
       await world.breakwater("propose", world.write("sound.md", "# Freeze\nfreeze WETH"), ...place);
       expect(existsSync(join(world.folder, "again/calls.json"))).to.equal(true);
 
-      const text = "# Raise\n> Check it with npx breakwater propose.\nWETH's liquidation bonus to 40 %";
-      const { code } = await world.breakwater("propose", world.write("again/proposal.md", text), ...place);
+      const { code } = await propose("WETH's liquidation bonus to 40 %", ...place.slice(4));
+      expect([code, existsSync(join(world.folder, "again/calls.json"))]).to.deep.equal([1, false]);
 
-      const isLeft = (name: string): boolean => existsSync(join(world.folder, "again", name));
-      expect([code, isLeft("calls.json"), isLeft("proposal.md")]).to.deep.equal([1, false, true]);
+      const text = "# Freeze\n> Check it with npx breakwater propose.\nfreeze WETH";
+      const { stderr } = await world.breakwater("propose", world.write("again/proposal.md", text), ...place);
+      expect(stderr).to.contain("holds text that this command did not write");
     });
 
     it("leaves a file alone that it did not write", async () => {

@@ -23,7 +23,7 @@ import type { Market, Reserve } from "../../../protocols/draft.ts";
 import { listSharers } from "../../../protocols/shared-feeds.ts";
 import { backsLoans } from "../choices.ts";
 import type { SecondPrices } from "../reference-prices.ts";
-import { findRate, isRateKnown, readGrowthBps } from "./rates.ts";
+import { findRate, isRateKnown, readGrowthBps, readTokenRates } from "./rates.ts";
 
 /** Too high a guess only loosens the ceiling, and nodes alert once the rate is 1 % off the line. */
 export const ASSUMED_GROWTH_BPS = 5_00;
@@ -164,11 +164,8 @@ async function chooseBound(candidate: Candidate, inquiry: Inquiry): Promise<Boun
   const hasFloor = pricedBy === "rate" ? found !== null : witness !== undefined;
   if (!hasFloor && (await hasCeiling(feed, at))) return leaveOut("its own cap is as good");
 
-  if (
-    found === null &&
-    !isStablecoin &&
-    (await findRate(candidate, (value) => value > 0, chain, at)) !== null
-  )
+  const ofToken = isStablecoin ? [] : await readTokenRates(reserve, at);
+  if (ofToken.length > 0 && !ofToken.some(isNear))
     return leaveOut("its price is off its rate, and a line from there would hold its recovery back");
 
   // Without a rate or a peg, today's price stands for the rate, unless it is at a discount.

@@ -68,15 +68,8 @@ export async function isRateKnown(token: Hex, feed: Hex, at: PinnedReader): Prom
   return providers.every((one) => one === null || one === token);
 }
 
-/** A floor on another rate than the price's could hide a loss, so the adapter's own is the only one where it has one. */
-async function listCandidates({ token, decimals }: Reserve, feed: Hex, at: PinnedReader): Promise<Rate[]> {
-  const [held, ratioDecimals] = await Promise.all([
-    addressAt(ABI.at(token).asset(), at),
-    readRatioDecimals(feed, at),
-  ]);
-  if (ratioDecimals !== null)
-    return [{ source: getAddress(feed), call: "getRatio()", decimals: Number(ratioDecimals) }];
-
+async function listTokenRates({ token, decimals }: Reserve, at: PinnedReader): Promise<Rate[]> {
+  const held = await addressAt(ABI.at(token).asset(), at);
   const heldUnit = held === null ? NaN : await unitOf(held, at);
   const source = getAddress(token);
 
@@ -89,6 +82,23 @@ async function listCandidates({ token, decimals }: Reserve, feed: Hex, at: Pinne
     })),
     ...TOKEN_RATES.map((call) => ({ source, call, decimals: 18 })),
   ];
+}
+
+/** A floor on another rate than the price's could hide a loss, so the adapter's own is the only one where it has one. */
+async function listCandidates(reserve: Reserve, feed: Hex, at: PinnedReader): Promise<Rate[]> {
+  const decimals = await readRatioDecimals(feed, at);
+
+  return decimals === null
+    ? listTokenRates(reserve, at)
+    : [{ source: getAddress(feed), call: "getRatio()", decimals: Number(decimals) }];
+}
+
+/** Those that the token itself answers. An adapter's ratio may have a market's discount in it. */
+export async function readTokenRates(reserve: Reserve, at: PinnedReader): Promise<number[]> {
+  const rates = await listTokenRates(reserve, at);
+  const answers = await readMany(rates.map(toCall), at);
+
+  return rates.map((rate, place) => toNumber(answers[place], rate)).filter((value) => value > 0);
 }
 
 /** NaN if it fails, or needs more gas than a bound gives it. */

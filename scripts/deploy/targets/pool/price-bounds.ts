@@ -48,11 +48,12 @@ export async function readSource(
   return getAddress(dataSlice(answer, 32 * index + 12, 32 * index + 32));
 }
 
-/** The factory would drop the constructor's reason. A follower is tried on its leader's feed, whose bound may not stand yet. */
+/** A follower is tried on its leader's feed, whose bound may not stand yet. */
 const toCreation = (reviewed: BoundParameters): TransactionRequest => ({
   data: creationCode(readArtifact("PriceBound"), [toBoundTerms(reviewed)], new Map()),
 });
 
+/** The factory would drop the constructor's reason. */
 async function explainUnfit(plan: Plan, symbol: string, trial: TransactionRequest): Promise<string | null> {
   try {
     await plan.provider.call(trial);
@@ -61,7 +62,7 @@ async function explainUnfit(plan: Plan, symbol: string, trial: TransactionReques
     if (!isError(error, "CALL_EXCEPTION")) throw error;
 
     const reason = explainWith(plan)(revertDataOf(error) ?? "0x");
-    return `bounds.${symbol} does not fit its sources now (${reason}): correct it, or wait while the token is off its peg.`;
+    return `bounds.${symbol} does not fit its sources now (${reason}): correct it, or wait while the token is off its peg. If an older bound holds the price back, delete the entry to remove that one first.`;
   }
 }
 
