@@ -180,8 +180,21 @@ describe("Breakwater on all of an Aave with the reserves of Ethereum Core", func
     expect((await termsOf("weETH")).isFrozen).to.equal(false);
   });
 
-  it("freezes a reserve that is collateral only in its 14 eModes when its rate is pumped", async () => {
+  it("holds a pumped rate back by its bound, and tells of it", async () => {
+    const readPrice = async (): Promise<number> =>
+      Number(await core.aave.oracle.getAssetPrice(core.tokens["sUSDe"]!));
+    const before = await readPrice();
+
     await core.scaleRate("sUSDe", 2);
+
+    expect((await readPrice()) / before).to.be.within(1.04, 1.06);
+    await until(() =>
+      Promise.resolve(readFileSync(join(folder, "node1.log"), "utf8").includes("bound-acts")),
+    );
+  });
+
+  it("freezes a reserve that is collateral only in its 14 eModes when that rate reaches the pool", async () => {
+    await core.aave.oracle.setAssetSources([core.tokens["sUSDe"]!], [core.sources["sUSDe"]!]);
     await until(async () => (await termsOf("sUSDe")).isFrozen);
     expect((await termsOf("USDT")).isFrozen).to.equal(false);
   });

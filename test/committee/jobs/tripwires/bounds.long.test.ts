@@ -85,6 +85,8 @@ describe("A pool that reads a price through a bound", function () {
       job.outbox.open.map(({ fields }) => fields).filter(({ event }) => event === "bound.raised");
     async function look(seconds: number): Promise<(string | undefined)[]> {
       await connection.networkHelpers.time.increase(seconds);
+      // On a chain with fast blocks, a node reads only some of them.
+      await connection.networkHelpers.mine(12);
       const head = await rpc.head(NEVER);
       job.onHead(head);
       await eventually("it has looked", () => job.state.block === Number(head.number));

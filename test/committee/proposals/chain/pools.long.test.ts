@@ -16,7 +16,7 @@ describe("A simulation among many pools", () => {
     const call = [feedAddress, feed.interface.encodeFunctionData("push", [[200_20000000n], [soon]])] as const;
 
     const read = await simulated(connection, [call], { pools: pools.slice(1) });
-    expect(read.class).to.equal("Elevated");
+    expect(read.scoreBps).to.be.below(100_00);
     expect(read.does.join()).to.contain("from 200 to 200.2").and.not.contain("too many");
 
     const unread = await simulated(connection, [call], { pools });
