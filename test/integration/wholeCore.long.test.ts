@@ -194,7 +194,14 @@ describe("Breakwater on all of an Aave with the reserves of Ethereum Core", func
   });
 
   it("freezes a reserve that is collateral only in its 14 eModes when that rate reaches the pool", async () => {
-    await core.aave.oracle.setAssetSources([core.tokens["sUSDe"]!], [core.sources["sUSDe"]!]);
+    const provider = await connection.ethers.getContractAt(
+      "PoolAddressesProvider",
+      core.aave.providerAddress,
+    );
+    const admin = await connection.ethers.getImpersonatedSigner(await provider.getACLAdmin());
+    await connection.networkHelpers.setBalance(admin.address, 10n ** 21n);
+
+    await core.aave.oracle.connect(admin).setAssetSources([core.tokens["sUSDe"]!], [core.sources["sUSDe"]!]);
     await until(async () => (await termsOf("sUSDe")).isFrozen);
     expect((await termsOf("USDT")).isFrozen).to.equal(false);
   });
