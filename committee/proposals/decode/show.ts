@@ -59,17 +59,23 @@ function describeWaiting(data: Hex): string {
   return fragment && args ? `${fragment.name}(${args.map(showArgument).join(", ")})` : show(data);
 }
 
+/** The market that a Vault V2's cap is for; null for its other kinds of cap. */
+export function readCappedMarket(id: Hex): Readonly<Record<"collateral" | "oracle", Hex>> | null {
+  const [name, , market] =
+    decodeArguments(["string", "address", "(address,address,address,address,uint256)"], id) ?? [];
+  const [, collateral, oracle] = listOf(market) as Hex[];
+
+  return name === "this/marketParams" && collateral && oracle ? { collateral, oracle } : null;
+}
+
 /** The three kinds of cap that Morpho's adapters give a Vault V2. */
 function describeCap(id: Hex): string {
   const [kind, address] = decodeArguments(["string", "address"], id) ?? [];
   if (kind === "this") return `the adapter ${show(address ?? "")}`;
   if (kind === "collateralToken") return `loans against ${show(address ?? "")}`;
-  const [name, , market] =
-    decodeArguments(["string", "address", "(address,address,address,address,uint256)"], id) ?? [];
-  const [, collateral = "", oracle = ""] = listOf(market);
-  return name === "this/marketParams"
-    ? `a market against ${show(collateral)}, priced by ${show(oracle)}`
-    : `the cap ${show(id)}`;
+
+  const market = readCappedMarket(id);
+  return market ? `a market against ${market.collateral}, priced by ${market.oracle}` : `the cap ${show(id)}`;
 }
 
 /** A call whose meaning is not known, by the best name that there is for it. */

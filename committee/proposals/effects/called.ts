@@ -8,6 +8,7 @@ import { MULTI_SEND, guessOf, isCarrier } from "../decode/functions.ts";
 import type { Guess } from "../decode/functions.ts";
 import type { FunctionKind } from "../decode/interfaces.ts";
 import { letsNobodyMint } from "../decode/layer-zero.ts";
+import { readCappedMarket } from "../decode/show.ts";
 import { PARAMETERS } from "./parameters.ts";
 
 /** `outflow` to `mint` move value, `control` to `destroy` move power. An `unread` call may do anything. */
@@ -163,6 +164,9 @@ function byFunction(call: DecodedCall): Effect[] {
     if (fields["grants"] === false || (fields["amount"] === 0n && fragment.name.startsWith("approve")))
       return [{ ...whole, kind: kind === "control" ? "caution" : "routine", isRevoked: true }];
     if (letsNobodyMint(fields)) return [{ ...whole, kind: "caution" }];
+    const market =
+      fragment.name === "increaseAbsoluteCap" && readCappedMarket(addressOr(fields["capId"], "0x"));
+    if (market) return [{ ...whole, kind: "oracle", to: market.oracle, subject: market.collateral }];
     if (MONEY.has(kind)) return [{ ...whole, kind, money: moneyOf(call, kind, fields) }];
     const bound = fields["scoreBound"];
     if (typeof bound === "bigint") return [{ ...whole, kind: "condition", after: bound }];

@@ -77,13 +77,15 @@ const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolea
 /**
  * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
  * function counts as one on a pool's oracle or price source. On its other contracts it does unless it provably names no stranger,
- * and so it does on any contract that is told the pool, as a configurator is. Where the calls revert, which a stranger's code can choose, nothing shows which contracts are the pool's.
+ * and so it does on any contract that is told one of them, as a configurator is. Where the calls revert, which a stranger's
+ * code can choose, nothing shows which contracts are the pool's.
  */
 function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
   const { pools = [], reverts = null } = isRemote ? {} : (snapshot.simulation ?? {});
 
   return pools.some(({ pool, isWatched, parts, tokens, markets = [], oracles = [] }) => {
-    const mayConfigure = isWatched && (reverts !== null || body?.includes(pool.slice(2)) === true);
+    const isTold = [pool, ...parts].some((part) => body?.includes(part.slice(2)));
+    const mayConfigure = isWatched && (reverts !== null || isTold);
     const isOfPool = parts.includes(target) || markets.includes(target) || mayConfigure;
     const isKnown = (one: Hex): boolean =>
       parts.includes(one) || tokens.includes(one) || isOwn(one, snapshot);

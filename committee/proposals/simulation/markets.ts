@@ -1,3 +1,4 @@
+import { DEEPEST, aggregatorAbi, innerFeedsOf } from "../../chain/feeds/feed.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { answersOf } from "../../pool/probes.ts";
@@ -47,14 +48,23 @@ export async function readPriceSources({ probes }: PoolTerms, ask: Ask): Promise
   });
 }
 
-/** Of Compound v2's markets, and of Aave's pool. */
-const rateModelsAbi = new Abi([
-  "function interestRateModel() view returns (address)",
-  "function RESERVE_INTEREST_RATE_STRATEGY() view returns (address)",
-]);
+/** Some feeds, and all that they read. */
+async function addInnerFeeds(feeds: readonly Hex[], ask: Ask): Promise<Hex[]> {
+  const all = new Set(feeds);
+
+  for (let depth = 0, outer = feeds; depth < DEEPEST && outer.length > 0; depth++) {
+    const views = outer.flatMap((feed) => [...innerFeedsOf(feed), aggregatorAbi.at(feed).aggregator()]);
+    outer = [...new Set(await answersOf(views, ask))].flatMap((feed) => (feed && !all.has(feed) ? feed : []));
+    for (const feed of outer) all.add(feed);
+  }
+
+  return [...all];
+}
+
+export const marketAbi = new Abi(["function interestRateModel() view returns (address)"]);
 
 async function readRateModels({ parts }: PoolTerms, ask: Ask): Promise<Hex[]> {
-  const views = parts.flatMap((part) => Object.values(rateModelsAbi.at(part)).map((view) => view()));
+  const views = parts.map((part) => marketAbi.at(part).interestRateModel());
 
   return (await answersOf(views, ask)).filter((model) => model !== null);
 }
@@ -62,8 +72,8 @@ async function readRateModels({ parts }: PoolTerms, ask: Ask): Promise<Hex[]> {
 /** The same pool, whose rate models count as its parts, and whose price sources as its oracles. */
 export const addWhatItReads = async (terms: PoolTerms, ask: Ask): Promise<PoolTerms> => ({
   ...terms,
-  parts: [...terms.parts, ...(await readRateModels(terms, ask))],
-  oracles: [...new Set([...(terms.oracles ?? []), ...(await readPriceSources(terms, ask))])],
+  parts: [...terms.parts, ...(terms.rateModels ?? (await readRateModels(terms, ask)))],
+  oracles: await addInnerFeeds([...(terms.oracles ?? []), ...(await readPriceSources(terms, ask))], ask),
 });
 
 export const describePools = (

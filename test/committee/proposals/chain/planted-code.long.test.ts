@@ -11,13 +11,15 @@ import {
   zeroPadBytes,
   zeroPadValue,
 } from "ethers";
+import { network } from "hardhat";
 import { decodeActions } from "../../../../committee/proposals/decode/calls.ts";
 import { isUnknown } from "../../../../committee/proposals/effects/unread.ts";
 import { scoreProposal } from "../../../../committee/proposals/score.ts";
 import { SLOTS } from "../../../../committee/proposals/simulation/watch.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { deployVaultV2 } from "../../../fixtures/adapters/deployVaultV2.ts";
 import { readVenusArtifact } from "../../../fixtures/adapters/venusArtifacts.ts";
-import { aDaoOverAave, aDaoOverVenus, act } from "./aDaoWithPool.ts";
+import { aDaoOver, aDaoOverAave, aDaoOverVenus, act } from "./aDaoWithPool.ts";
 
 const BEACON_SLOT = "0xa3f0ad74e5423aebfd80d3ef4346578335a9a72aeaee59ff6cb3582b35133d50";
 const PROXY = "hardhat-deploy/solc_0.8/openzeppelin/proxy/transparent/TransparentUpgradeableProxy";
@@ -203,6 +205,54 @@ describe("A proposal that plants unknown code", function () {
 
       expect([told.class, told.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
     }
+  });
+
+  it("is Strict with an unknown function of a feed behind an adapter, a reserve's rate model, or a contract that is told Aave's provider", async () => {
+    const world = await aDaoOverAave();
+    const { networkHelpers } = world.connection;
+    const { pool, oracle, tokens } = world.aave;
+    const [strange, inner, configurator] = [
+      await aStrangersOldCode(world),
+      await aStrangersOldCode(world),
+      await aStrangersOldCode(world),
+    ];
+    const model = (await pool.getReserveData(tokens["LINK"]!)).interestRateStrategyAddress;
+
+    // The adapter answers every call with the address of its feed, and the others with a zero.
+    const adapter = await oracle.getSourceOfAsset(tokens["LINK"]!);
+    await networkHelpers.setCode(adapter, concat(["0x73", inner, "0x5f5260205ff3"]));
+    for (const target of [inner, model, configurator]) await networkHelpers.setCode(target, "0x60205ff3");
+
+    for (const action of [
+      act(inner, "setLens(address)", strange),
+      act(model, "setLens(address)", strange),
+      act(configurator, "setLens(address,address)", await pool.ADDRESSES_PROVIDER(), strange),
+    ]) {
+      const told = await world.review([action]);
+
+      expect([told.class, told.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
+    }
+  });
+
+  it("is Strict with a Vault V2's cap for a market whose oracle it does not read yet", async () => {
+    const connection = await network.create();
+    const { vault, address, steth, capIdData, lend } = await deployVaultV2(connection);
+    await lend(steth, 1_000_000n);
+    const world = await aDaoOver(connection, address);
+    await vault.setCurator(world.timelock);
+    const oracle = await aStrangersOldCode(world);
+
+    const raise = (market: typeof steth) => {
+      const data = vault.interface.encodeFunctionData("increaseAbsoluteCap", [capIdData(market), 10n ** 12n]);
+      return world.review([act(address, "submit(bytes)", data)]);
+    };
+    const [known, strange] = [
+      await raise(steth),
+      await raise({ ...steth, params: { ...steth.params, oracle } }),
+    ];
+
+    expect([known.class, strange.class]).to.deep.equal(["Elevated", "Strict"]);
+    expect(strange.does.join()).to.contain("a market against");
   });
 
   it("is Strict behind a price source of Aave that is a proxy", async () => {
