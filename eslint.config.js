@@ -81,7 +81,7 @@ export default tseslint.config(
       "committee/lib/{abi-decoder,calls}.ts",
       "scripts/planning/plan.ts",
       "scripts/local-chain/exchange.ts",
-      "committee/proposal-drafts/file/draft-call.ts",
+      "committee/proposing/file/call.ts",
       "scripts/demo/**",
     ],
     rules: { "no-restricted-syntax": ["error", ...SYNTAX, CALL_BY_STRING, BRANCH_ON_PROTOCOL] },

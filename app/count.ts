@@ -2,7 +2,7 @@ import type { VoteState } from "../committee/page/types.ts";
 import { span, utc, votes } from "./format.ts";
 
 /** Calls that nobody has proposed yet. */
-export const isDraft = ({ id }: VoteState): boolean => id === "draft";
+export const isUnproposed = ({ id }: VoteState): boolean => id === "draft";
 
 export const hasPassed = ({ state }: VoteState): boolean => state === "succeeded" || state === "queued";
 
@@ -47,7 +47,7 @@ export function tallyInWords(vote: VoteState, now: number): string {
 
   switch (vote.state) {
     case "pending":
-      return isDraft(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
+      return isUnproposed(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
     case "active":
       return `${standInWords(vote, short)} · closes in ${span(Math.max(0, closesAt - now))}`;
     case "defeated":

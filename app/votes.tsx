@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { VoteState, VotesState } from "../committee/page/types.ts";
-import { hasPassed, isDraft } from "./count.ts";
+import { hasPassed, isUnproposed } from "./count.ts";
 import { Badge, Quorum } from "./decision.tsx";
 import { isOutdated, useRoute } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
@@ -43,7 +43,7 @@ export function Votes(shown: Shown) {
   return (
     <>
       <section>
-        <h1>{open.length === 0 ? none : open.every(isDraft) ? "A draft" : "Open votes"}</h1>
+        <h1>{open.length === 0 ? none : open.every(isUnproposed) ? "A draft" : "Open votes"}</h1>
         {open.length === 0 && missingVotes === undefined && state.committee.members > 0 && (
           <p class="soft">A new proposal appears here after the nodes' next round.</p>
         )}

@@ -7,7 +7,7 @@ import {
   wordFor,
   writeRate,
   writeTerm,
-} from "../../committee/proposal-drafts/lines.ts";
+} from "../../committee/proposing/lines.ts";
 import { RISK_NAMES } from "../../committee/lib/words.ts";
 import type { Choices, PoolChoices } from "../../committee/page/propose/types.ts";
 import type { Restriction, SuggestedProposal } from "../../committee/page/timeline/types.ts";

@@ -1,19 +1,19 @@
 // A draft as a link. It stands behind the #, so that no server sees it.
 import type { ComponentChildren } from "preact";
-import type { DraftForm } from "../../committee/page/propose/types.ts";
+import type { ProposalForm } from "../../committee/page/propose/types.ts";
 import type { SuggestedProposal } from "../../committee/page/timeline/types.ts";
 
 /** Without a governor or a pool, the node's first ones are meant. */
-export interface Draft extends Omit<DraftForm, "governor" | "account"> {
+export interface FilledForm extends Omit<ProposalForm, "governor" | "account"> {
   readonly governor?: string | undefined;
   /** For the proposer, and no part of the proposal. */
   readonly notes?: readonly string[] | undefined;
 }
 
-export const NO_DRAFT: Draft = { title: "", text: "", lines: [], calls: "" };
+export const EMPTY_FORM: FilledForm = { title: "", text: "", lines: [], calls: "" };
 
-export function encodeDraft(draft: Draft | SuggestedProposal): string {
-  const bytes = Array.from(new TextEncoder().encode(JSON.stringify(draft)), (byte) =>
+export function encodeForm(filled: FilledForm | SuggestedProposal): string {
+  const bytes = Array.from(new TextEncoder().encode(JSON.stringify(filled)), (byte) =>
     String.fromCharCode(byte),
   );
 
@@ -25,7 +25,7 @@ const toLines = (value: unknown): string[] =>
   Array.isArray(value) ? value.map((line) => toText(line).replaceAll(/\s+/g, " ")) : [];
 
 /** Anybody can make a link, so only text is taken from it. Null if it is damaged. */
-export function decodeDraft(code: string): Draft | null {
+export function decodeForm(code: string): FilledForm | null {
   try {
     const bytes = Uint8Array.from(atob(code.replaceAll("-", "+").replaceAll("_", "/")), (char) =>
       char.charCodeAt(0),
@@ -52,7 +52,7 @@ interface Props {
 }
 
 export const ProposeLink = ({ proposal, children }: Props) => (
-  <a class="button" href={`#/propose/${encodeDraft(proposal)}`}>
+  <a class="button" href={`#/propose/${encodeForm(proposal)}`}>
     {children}
   </a>
 );

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { DraftForm, Preview } from "../../committee/page/propose/types.ts";
+import type { ProposalForm, Preview } from "../../committee/page/propose/types.ts";
 import { Badge, Notices } from "../decision.tsx";
 import { ask, wordsOf } from "../feeds.ts";
 import type { Shown } from "../feeds.ts";
@@ -18,7 +18,7 @@ import { Signing } from "./signing.tsx";
 const OLD_PREVIEW_MS = 600_000;
 
 interface Props extends Shown {
-  readonly form: DraftForm;
+  readonly form: ProposalForm;
   readonly onProposed: () => void;
 }
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { chooseReopening } from "../../committee/proposal-drafts/lines.ts";
+import { chooseReopening } from "../../committee/proposing/lines.ts";
 import type { Choices } from "../../committee/page/propose/types.ts";
 import type { TimelineState } from "../../committee/page/timeline/types.ts";
 import { ask, useRoute, wordsOf } from "../feeds.ts";
@@ -8,18 +8,18 @@ import { withNames } from "../format.ts";
 import { Field } from "../sending.tsx";
 import { AddChange } from "./add-change.tsx";
 import { Pick, Text } from "./fields.tsx";
-import { NO_DRAFT, decodeDraft, encodeDraft } from "./link.tsx";
-import type { Draft } from "./link.tsx";
+import { EMPTY_FORM, decodeForm, encodeForm } from "./link.tsx";
+import type { FilledForm } from "./link.tsx";
 import { PreviewPanel } from "./preview.tsx";
-import { isEmpty, useDraft } from "./use-draft.ts";
+import { isEmpty, useForm } from "./use-form.ts";
 
 /** An alert knows only the pool and the asset that it is about. */
 const REOPENING = /^reopen-(0x[\da-f]{40})-(0x[\da-f]{40})$/;
 
-/** @param id a draft as `encodeDraft` gives it, `reopen-POOL-ASSET`, or nothing */
+/** @param id a draft as `encodeForm` gives it, `reopen-POOL-ASSET`, or nothing */
 export function ProposeScreen({ id, ...shown }: Shown & { readonly id: string }) {
   const [, pool, asset] = REOPENING.exec(id) ?? [];
-  const linked = id === "" ? null : decodeDraft(id);
+  const linked = id === "" ? null : decodeForm(id);
 
   return (
     <article class="propose">
@@ -48,7 +48,7 @@ function Reopening({ pool, asset }: Readonly<Record<"pool" | "asset", string>>) 
   useEffect(() => {
     // Until then, the node does not know the values from before the freeze.
     if (proposal !== undefined && completeSince !== null)
-      location.replace(`#/propose/${encodeDraft(proposal)}`);
+      location.replace(`#/propose/${encodeForm(proposal)}`);
   }, [proposal, completeSince]);
 
   return (
@@ -62,7 +62,7 @@ function Reopening({ pool, asset }: Readonly<Record<"pool" | "asset", string>>) 
 }
 
 /** A large pool takes a while on a slow endpoint. */
-function Loading(props: Shown & { readonly linked: Draft | null }) {
+function Loading(props: Shown & { readonly linked: FilledForm | null }) {
   const [choices, setChoices] = useState<Choices | null>(null);
   const [trouble, setTrouble] = useState<string | null>(null);
 
@@ -100,12 +100,12 @@ function Form({
   choices,
   linked,
   ...shown
-}: Shown & { readonly choices: Choices; readonly linked: Draft | null }) {
-  const { draft, other, change, forget } = useDraft(linked);
+}: Shown & { readonly choices: Choices; readonly linked: FilledForm | null }) {
+  const { filled, other, change, forget } = useForm(linked);
   const { daos, pools, problems } = choices;
-  const { title, text, lines, calls, notes = [] } = draft;
-  const governor = draft.governor ?? daos[0]?.governor ?? "";
-  const pool = draft.pool ?? pools[0]?.pool;
+  const { title, text, lines, calls, notes = [] } = filled;
+  const governor = filled.governor ?? daos[0]?.governor ?? "";
+  const pool = filled.pool ?? pools[0]?.pool;
   const form = { governor, pool, title, text, lines, calls };
 
   return (
@@ -197,18 +197,18 @@ function Form({
             change({ text: value });
           }}
         />
-        {!isEmpty(draft) && (
+        {!isEmpty(filled) && (
           <details>
             <summary>Share or delete this draft</summary>
             <Field
               name="Link"
-              value={`${location.origin}${location.pathname}#/propose/${encodeDraft(form)}`}
+              value={`${location.origin}${location.pathname}#/propose/${encodeForm(form)}`}
             />
             <button
               type="button"
               class="quiet"
               onClick={() => {
-                change({ ...NO_DRAFT, notes: [], governor: undefined, pool: undefined });
+                change({ ...EMPTY_FORM, notes: [], governor: undefined, pool: undefined });
               }}
             >
               Delete the draft

@@ -1,7 +1,7 @@
 import { conditionInWords } from "../../committee/lib/words.ts";
 import type { VoteRecord } from "../../committee/page/propose/types.ts";
 import type { CallState, VoteState } from "../../committee/page/types.ts";
-import { compareWithoutGate, isDraft, tallyInWords } from "../count.ts";
+import { compareWithoutGate, isUnproposed, tallyInWords } from "../count.ts";
 import type { OwnVote } from "../own-vote.ts";
 import type { Ending } from "../run.ts";
 import { standingOf } from "../standing.ts";
@@ -79,14 +79,14 @@ const LONGEST_PAIR = 200;
 export function describeVote(vote: VoteState, context: VoteContext): VoteView {
   const { now, scales, chainId, own, ending, isOutdated = false } = context;
   const { does, tally, conditions = [] } = vote;
-  const canAct = chainId !== null && !isDraft(vote);
+  const canAct = chainId !== null && !isUnproposed(vote);
   const tell = (text: string): string => told(text, vote);
   const effects = does.length === 0 ? ["It has no calls."] : does.map((text) => plainly(text, vote));
 
   return {
     title: `“${vote.title || "No title"}”`,
     origin: describeOrigin(vote),
-    stage: isDraft(vote) ? "Draft" : STAGES[vote.state],
+    stage: isUnproposed(vote) ? "Draft" : STAGES[vote.state],
     standing: standingOf(vote),
     effectsLabel: `What its calls do${dateCheck(vote)}`,
     effects,

@@ -1,6 +1,6 @@
 import { withRiskNames } from "../../committee/lib/words.ts";
 import type { VoteState } from "../../committee/page/types.ts";
-import { isDraft } from "../count.ts";
+import { isUnproposed } from "../count.ts";
 import { withNames } from "../format.ts";
 
 /** A sentence about a vote, with names for its addresses and scores. */
@@ -14,7 +14,7 @@ export const plainly = (does: string, vote: VoteState): string =>
 /** The DAO and the proposer. */
 export function describeOrigin(vote: VoteState): string {
   const { dao, names, proposer } = vote;
-  if (proposer === null || isDraft(vote)) return withNames(dao, {});
+  if (proposer === null || isUnproposed(vote)) return withNames(dao, {});
 
   const name = names[proposer] ?? "the proposer";
   return withNames(`${dao}, proposed by ${name === "the proposer" ? proposer : `${name} (${proposer})`}`, {});
@@ -25,7 +25,9 @@ export type NamedAddress = readonly [name: string, address: string];
 /** Every address in the sentences in full: a name or a shortened address can be imitated. */
 export function listAddresses(vote: VoteState): readonly NamedAddress[] {
   const { proposer, does, calls, why, names } = vote;
-  const text = [isDraft(vote) ? "" : proposer, ...does, ...why, ...calls.map(({ words }) => words)].join(" ");
+  const text = [isUnproposed(vote) ? "" : proposer, ...does, ...why, ...calls.map(({ words }) => words)].join(
+    " ",
+  );
   const addresses = new Set(text.toLowerCase().match(/0x[0-9a-f]{40}(?![0-9a-f])/g));
 
   return [...addresses].map((address) => [names[address] ?? "Unknown to this page", address]);

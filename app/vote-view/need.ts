@@ -1,6 +1,6 @@
 import { UNKNOWN_GATE } from "../../committee/lib/words.ts";
 import type { RiskState, VoteState } from "../../committee/page/types.ts";
-import { isDraft } from "../count.ts";
+import { isUnproposed } from "../count.ts";
 import { span, votes } from "../format.ts";
 import { isFlagged, isOpen, isUnscored } from "../standing.ts";
 import { explainClass } from "./findings.ts";
@@ -20,7 +20,7 @@ export interface NeedView {
 export function describeNeed(vote: VoteState): NeedView | null {
   const { tally, risk } = vote;
   const { needed, neededWithoutGate: normal } = tally;
-  if (needed === null || isDraft(vote)) return describeUnknownNeed(vote);
+  if (needed === null || isUnproposed(vote)) return describeUnknownNeed(vote);
 
   const count = (amount: string): string => votes(BigInt(amount), tally.decimals, "up");
   const headline = `${isOpen(vote) ? "Needs" : "Needed"} ${count(needed)} votes`;

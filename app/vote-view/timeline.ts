@@ -1,6 +1,6 @@
 import type { VoteRecord } from "../../committee/page/propose/types.ts";
 import type { VoteState } from "../../committee/page/types.ts";
-import { isDraft } from "../count.ts";
+import { isUnproposed } from "../count.ts";
 import { span, utc } from "../format.ts";
 
 export interface StepView {
@@ -38,7 +38,7 @@ const describeDone = (name: string, stage: Stages["proposed"], when = ""): StepV
 /** Empty for a draft. */
 export function describeTimeline(vote: VoteState, now: number, stages: Stages = {}): readonly StepView[] {
   const { state, createdAt, opensAt, closesAt } = vote;
-  if (isDraft(vote)) return [];
+  if (isUnproposed(vote)) return [];
 
   // A proposal can be cancelled at any time, so its vote may never have taken place.
   const isTold = (state !== "canceled" || stages.queued !== undefined) && state !== "unknown";

@@ -394,7 +394,7 @@ export function parseSnapshot(json: unknown, source?: JsonFile): ProposalSnapsho
 }
 
 /** Calls that nobody has proposed yet. The rules about proposer, time and votes abstain. */
-export function draftSnapshot(
+export function snapshotNewProposal(
   known: Pick<ProposalJson, "dao" | "actions"> & Partial<ProposalJson>,
 ): ProposalSnapshot {
   const { observedAt = FIRST_SECOND } = known;

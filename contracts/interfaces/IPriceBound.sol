@@ -3,7 +3,7 @@ pragma solidity ^0.8.19;
 
 /// @notice Stands between a pool and the feed of a wrapper or a stablecoin, and passes its price on within bounds.
 interface IPriceBound {
-    /// @notice Which source does not count now, so that the bound does less than its terms allow.
+    /// @notice Names the source that the bound cannot use at present. Without it, the bound may have no floor.
     enum Idle {
         No,
         Base,
@@ -72,8 +72,8 @@ interface IPriceBound {
         Idle idle;
     }
 
-    /// @notice The line is zero, begins in the future or grows by over 50 % a year; or a witness has no valid age, or is
-    /// named for a price by rate; or a source has over 36 decimals.
+    /// @notice The constructor refuses these terms. The line must be above zero, begin in the past and grow by at most
+    /// 50 % a year. A witness needs a valid age, and goes only with a price by market. No source may have over 36 decimals.
     /// @custom:advice Correct the terms.
     error TermsInvalid();
 
@@ -96,7 +96,7 @@ interface IPriceBound {
     /// @notice Returns the feed's `latestAnswer` within the bounds. An answer of zero or less stays, and so does a revert.
     function latestAnswer() external view returns (int256);
 
-    /// @notice Returns the feed's `latestRoundData` in the same way. The round and its times are the feed's.
+    /// @notice Returns the feed's newest round, with the answer held within the bound.
     function latestRoundData()
         external
         view
@@ -114,8 +114,8 @@ interface IPriceBound {
     /// @notice Returns both prices and the bounds. `raw` is zero if the feed fails.
     function status() external view returns (Status memory);
 
-    /// @notice For a proposal to call before it installs this bound. Reverts unless the pool still reads `present`, and
-    /// the price of `present` is within 0.5 % of this bound's.
+    /// @notice Reverts unless the pool still reads `present`, and the price of `present` is within 0.5 % of this bound's.
+    /// A proposal calls it just before it installs the bound.
     /// @param oracle Its answer to `question` names the pool's source of the price, in the word at `index`.
     function requireSamePrice(address oracle, bytes calldata question, uint8 index, address present) external view;
 }

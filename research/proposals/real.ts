@@ -5,7 +5,7 @@ import { effectsOf } from "../../committee/proposals/effects/called.ts";
 import { accountOf, describeCall } from "../../committee/proposals/effects/list.ts";
 import { precedentOf } from "../../committee/proposals/effects/precedent.ts";
 import { classOf, scoreDangers, speakingIn } from "../../committee/proposals/score.ts";
-import { ProposalError, draftSnapshot } from "../../committee/proposals/snapshot.ts";
+import { ProposalError, snapshotNewProposal } from "../../committee/proposals/snapshot.ts";
 import type { ProposalAction, ProposalSnapshot } from "../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { parseJsonFile } from "../../committee/lib/json-file.ts";
@@ -57,7 +57,7 @@ export function snapshotOf(dao: string, actions: Actions, earlier: readonly Acti
   const written = actions.map((action) => ({ ...action, value: String(action.value) }));
   const { token, executor, payer } = TOKENS[dao] ?? {};
   const { quorum } = findGovernor(dao) ?? {};
-  return draftSnapshot({
+  return snapshotNewProposal({
     dao,
     actions: written,
     contracts: Object.fromEntries(targets),

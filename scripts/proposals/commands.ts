@@ -66,13 +66,13 @@ export const WATCH_PORT = 7_320;
 export const reviewCommand = defineCommand({
   call: "npx breakwater review",
   about: `Says what a proposal changes and how risky it is, by the rules that a committee applies. It needs no committee, no
-deployment and no key. Without an ID it reviews every proposal that is under way. A FILE is a draft: calls.json, a file or a page of
+deployment and no key. Without an ID it reviews every proposal that is under way. A FILE is a new proposal: calls.json, a file or a page of
 transactions from Safe, or an export from Tally. With --watch it keeps running, and alerts about every proposal. docs/governance.md explains the verdict.`,
   words: "[ID | FILE]",
   options: {
     rpc: {
       value: URL_OF_ENDPOINT,
-      about: "endpoint of the chain; without it a draft is judged by its calls alone",
+      about: "endpoint of the chain; without it a FILE is judged by its calls alone",
     },
     pool: {
       value: ADDRESS,
@@ -82,7 +82,7 @@ transactions from Safe, or an export from Tally. With --watch it keeps running, 
     ...reading,
     executor: {
       value: ADDRESS,
-      about: "makes a draft's calls (default the governor's timelock, or the file's)",
+      about: "makes a FILE's calls (default the governor's timelock, or the file's)",
     },
     markdown: { about: "Markdown on standard output, for a forum" },
     page: { about: "serve the web app on this machine, until Ctrl-C" },
@@ -108,7 +108,7 @@ transactions from Safe, or an export from Tally. With --watch it keeps running, 
     const file = id === undefined ? word : undefined;
     if (more.length > 0) throw new UsageError("Name one proposal or one file");
     if (file === undefined && (rpc === undefined || governor === undefined))
-      throw new UsageError("Name --rpc and --governor, or the file of a draft");
+      throw new UsageError("Name --rpc and --governor, or a proposal file");
     if (rpc === undefined && governor !== undefined) throw new UsageError("--governor needs --rpc");
     if ([json, markdown, page].filter(Boolean).length > 1)
       throw new UsageError("Choose one of --json, --markdown and --page");
@@ -125,7 +125,7 @@ transactions from Safe, or an export from Tally. With --watch it keeps running, 
     if (values.canceller !== undefined && governor === undefined)
       throw new UsageError("--canceller needs --governor");
     if (executor !== undefined && file === undefined)
-      throw new UsageError("--executor goes with a draft only");
+      throw new UsageError("--executor goes with a proposal file only");
     return { ...values, id, file };
   },
 });

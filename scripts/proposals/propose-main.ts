@@ -2,26 +2,26 @@ import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from "node
 import { join } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
-import { callsFor } from "../../committee/proposal-drafts/calls.ts";
+import { callsFor } from "../../committee/proposing/calls.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import type { Receipt, ReceiptLog } from "../../committee/chain/receipts.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import { readEvent } from "../../committee/proposals/chain/governor-events.ts";
 import { historyOf } from "../../committee/proposals/chain/governor-log.ts";
-import { assertOutcome, encodeProposal, listCalls } from "../../committee/proposal-drafts/draft.ts";
-import type { Transaction } from "../../committee/proposal-drafts/draft.ts";
-import { readDraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
-import type { DraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
-import { readWishes } from "../../committee/proposal-drafts/wishes.ts";
-import type { Wishes } from "../../committee/proposal-drafts/wishes.ts";
-import { checkPayees } from "../../committee/proposal-drafts/fund-calls.ts";
+import { assertOutcome, encodeProposal, listCalls } from "../../committee/proposing/new-proposal.ts";
+import type { Transaction } from "../../committee/proposing/new-proposal.ts";
+import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
+import type { ProposalFile } from "../../committee/proposing/file/proposal-file.ts";
+import { readWishes } from "../../committee/proposing/wishes.ts";
+import type { Wishes } from "../../committee/proposing/wishes.ts";
+import { checkPayees } from "../../committee/proposing/fund-calls.ts";
 import {
   CONDITION_CREATION,
   CONDITION_MISSING,
   canCreateCondition,
-} from "../../committee/proposal-drafts/unnamed-values.ts";
+} from "../../committee/proposing/unnamed-values.ts";
 import { warnOfOverlaps } from "../../committee/lib/overlaps.ts";
-import { addOwnWords } from "../../committee/page/propose/review-draft.ts";
+import { addOwnWords } from "../../committee/page/propose/review-new.ts";
 import type { Dao } from "../../committee/proposals/chain/dao.ts";
 import { reasonOf } from "../../committee/proposals/score.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
@@ -37,7 +37,7 @@ import { ensureCreate2Factory } from "../planning/create2-factory.ts";
 import type { Sender } from "../planning/plan.ts";
 import type { ProposeOptions } from "./commands.ts";
 import { ReviewError, openReviewer } from "./reviewer.ts";
-import type { Draft, Review } from "./reviewer.ts";
+import type { NewProposal, Review } from "./reviewer.ts";
 import { asMarkdown, asText } from "./text.ts";
 import { keepTalking, say } from "../command-line/terminal.ts";
 
@@ -67,7 +67,7 @@ type Reviewer = Awaited<ReturnType<typeof openReviewer>>;
 interface Asked {
   readonly options: ProposeOptions;
   readonly text: Wishes;
-  readonly calls: DraftFile | undefined;
+  readonly calls: ProposalFile | undefined;
   readonly key: SigningKey | undefined;
 }
 
@@ -87,18 +87,18 @@ async function draftProposal({ options, text, calls, key }: Asked, reviewer: Rev
     listAdapters: (found) => (adapter ? Promise.resolve([lowerHex(adapter)]) : listRiskAdmins(found, dao.at)),
     vaults: dao.config.vaults,
   });
-  const draft = { description, actions: plan.actions, warnings: plan.warnings };
+  const newProposal = { description, actions: plan.actions, warnings: plan.warnings };
 
   const proposer = governor && (safe ?? (key && computeAddress(key)));
-  const { reverts, lacksOnlyGuards, ...told } = await reviewer.reviewDraft(
-    draft,
+  const { reverts, lacksOnlyGuards, ...told } = await reviewer.reviewNewProposal(
+    newProposal,
     dao,
     proposer ? lowerHex(proposer) : undefined,
   );
   const ofCondition = plan.lacksCondition ? [`${CONDITION_MISSING} ${listWaysOut(options)}`] : [];
   const review = warnOfOverlaps(addOwnWords(told, plan.names, ofCondition), await listOpenSettings(dao));
 
-  return { dao, plan, draft, review, reverts, lacksOnlyGuards };
+  return { dao, plan, newProposal, review, reverts, lacksOnlyGuards };
 }
 
 /** A proposal that will be sent gets the contract which its calls need to write no old value. */
@@ -109,7 +109,7 @@ async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<
   const isSent = options.send && key !== undefined && !first.reverts && mayPass;
   if (!isSent || !first.plan.lacksCondition) return first;
 
-  await assertOutcome(first.plan.expected, first.draft, first.dao, options.accept !== undefined);
+  await assertOutcome(first.plan.expected, first.newProposal, first.dao, options.accept !== undefined);
   await withSender(key, options, async (sender, provider) => {
     await ensureCreate2Factory(new Wallet(key, provider));
     await sender.send({ title: "Create a TermsCondition", ...CONDITION_CREATION });
@@ -145,7 +145,7 @@ async function askForCondition(options: ProposeOptions, dao: Dao, chainId: numbe
 async function proposeFile(options: ProposeOptions): Promise<void> {
   const { file, governor, safe, out, json, pool } = options;
   const text = readWishes(file, options.calls !== undefined);
-  const calls = options.calls === undefined ? undefined : readDraftFile(options.calls);
+  const calls = options.calls === undefined ? undefined : readProposalFile(options.calls);
   for (const name of out === undefined ? [] : [...FILES, CREATION_FILE])
     claimFile(join(out ?? "", name), isOurs, "name another folder with --out");
   const key =
@@ -156,7 +156,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       ...options,
       pool: pool ? [pool] : [],
     });
-    const { dao, plan, draft, review, reverts } = await draftWithCondition(
+    const { dao, plan, newProposal, review, reverts } = await draftWithCondition(
       { options, text, calls, key },
       reviewer,
     );
@@ -166,15 +166,17 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       throw new ReviewError(
         `A call reverts: check the values, and that ${dao.timelock ?? dao.config.governor} is an admin of the pool, or holds the funds. Nothing was written or sent.`,
       );
-    await assertOutcome(plan.expected, draft, dao, options.accept !== undefined);
+    await assertOutcome(plan.expected, newProposal, dao, options.accept !== undefined);
     if (plan.lacksCondition && (options.send || out !== undefined)) {
       if (options.send) assertAccepted(review, options);
       throw new ReviewError(await askForCondition(options, dao, chain.chainId));
     }
 
-    const propose = governor === undefined ? null : await encodeProposal(draft, dao);
+    const propose = governor === undefined ? null : await encodeProposal(newProposal, dao);
     const files =
-      out === undefined ? [] : write(out, { draft, review, propose, dao, chainId: chain.chainId, safe });
+      out === undefined
+        ? []
+        : write(out, { newProposal, review, propose, dao, chainId: chain.chainId, safe });
     const id = options.send && key && propose ? await sendProposal(key, propose, review, options) : null;
     const done = [
       ...files.map((name) => `Wrote ${name}.`),
@@ -197,7 +199,7 @@ function clearFolder(folder: string, input: string | undefined): void {
 }
 
 interface Written {
-  readonly draft: Draft;
+  readonly newProposal: NewProposal;
   readonly review: Review;
   readonly propose: Transaction | null;
   readonly dao: Dao;
@@ -205,19 +207,19 @@ interface Written {
   readonly safe: Hex | undefined;
 }
 
-function write(folder: string, { draft, review, propose, dao, chainId, safe }: Written): string[] {
-  const description = draft.description ?? "";
+function write(folder: string, { newProposal, review, propose, dao, chainId, safe }: Written): string[] {
+  const description = newProposal.description ?? "";
   const calls = {
     madeBy: MARK,
     chainId,
     executor: dao.timelock ?? dao.config.governor,
     description,
-    calls: listCalls(draft),
+    calls: listCalls(newProposal),
     ...(propose && { governor: { propose: propose.data } }),
   };
   const batch =
     safe &&
-    forSafe(propose ? [propose] : listCalls(draft), {
+    forSafe(propose ? [propose] : listCalls(newProposal), {
       name: MARK,
       description,
       safe,

@@ -9,8 +9,8 @@ import type { Chain } from "../command-line/chain.ts";
 import { keepTalking, say } from "../command-line/terminal.ts";
 import { LostProposalError, choose, listOpenSettings } from "./choose.ts";
 import type { ReviewOptions } from "./commands.ts";
-import { readDraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
-import type { DraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
+import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
+import type { ProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import { ReviewError, openReviewer, reviewCalls } from "./reviewer.ts";
 import type { Review } from "./reviewer.ts";
 import { asMarkdown, asText } from "./text.ts";
@@ -29,7 +29,7 @@ interface Reviews {
 }
 
 export async function main(options: ReviewOptions): Promise<void> {
-  const draft = options.file === undefined ? undefined : readDraftFile(options.file);
+  const newProposal = options.file === undefined ? undefined : readProposalFile(options.file);
   const chain = options.rpc === undefined ? undefined : await openChain(options.rpc, options.multicall);
   try {
     if (options.watch && chain !== undefined && options.governor !== undefined) {
@@ -37,9 +37,13 @@ export async function main(options: ReviewOptions): Promise<void> {
       return;
     }
 
-    const offline = { chainId: null, block: null, proposals: draft && !chain ? [reviewCalls(draft)] : [] };
+    const offline = {
+      chainId: null,
+      block: null,
+      proposals: newProposal && !chain ? [reviewCalls(newProposal)] : [],
+    };
     const review = chain
-      ? await keepTalking(() => reviewerOf(chain, draft, options))
+      ? await keepTalking(() => reviewerOf(chain, newProposal, options))
       : () => Promise.resolve(offline);
     const reviews: Reviews = await keepTalking(review);
     const { missing, proposals } = reviews;
@@ -48,7 +52,7 @@ export async function main(options: ReviewOptions): Promise<void> {
     else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
     if (missing !== undefined && !options.page) throw new ReviewError(missing);
 
-    const whyNoLoans = options.loans ? explainSkippedLoans(draft, chain) : undefined;
+    const whyNoLoans = options.loans ? explainSkippedLoans(newProposal, chain) : undefined;
     if (options["fail-from"] !== undefined) failFrom(options["fail-from"], reviews, whyNoLoans);
     if (whyNoLoans !== undefined) say(whyNoLoans);
     if (reviews.searched !== undefined && proposals.length > 0) say(describeUnprovenSearch(reviews.searched));
@@ -57,10 +61,13 @@ export async function main(options: ReviewOptions): Promise<void> {
   }
 }
 
-function explainSkippedLoans(draft: DraftFile | undefined, chain: Chain | undefined): string | undefined {
+function explainSkippedLoans(
+  newProposal: ProposalFile | undefined,
+  chain: Chain | undefined,
+): string | undefined {
   if (chain === undefined) return "Without an endpoint, --loans finds no loans: name one with --rpc.";
 
-  return draft?.actions.some(({ delegatecall }) => delegatecall)
+  return newProposal?.actions.some(({ delegatecall }) => delegatecall)
     ? "A delegatecall is not simulated, so its effect on the loans is unknown: list the calls one by one."
     : undefined;
 }
@@ -109,30 +116,30 @@ const toText = ({ proposals, searched = "" }: Reviews, isMarkdown: boolean): str
 
 async function reviewerOf(
   chain: Chain,
-  draft: DraftFile | undefined,
+  newProposal: ProposalFile | undefined,
   options: ReviewOptions,
 ): Promise<() => Promise<Reviews>> {
   const { chainId } = chain;
-  if (draft?.chainId !== undefined && draft.chainId !== chainId)
+  if (newProposal?.chainId !== undefined && newProposal.chainId !== chainId)
     throw new ReviewError(
-      `${options.file ?? ""} is for chain ${draft.chainId}, and the endpoint serves ${chainId}: name another --rpc.`,
+      `${options.file ?? ""} is for chain ${newProposal.chainId}, and the endpoint serves ${chainId}: name another --rpc.`,
     );
-  const acting = options.governor ?? options.executor ?? draft?.executor;
+  const acting = options.governor ?? options.executor ?? newProposal?.executor;
   if (acting === undefined)
     throw new ReviewError(
       `${options.file ?? ""} does not say who makes its calls: add --governor or --executor.`,
     );
   const reviewer = await openReviewer(chain, lowerHex(acting), options);
   return async () => {
-    const dao = await daoFor(draft ?? {}, await reviewer.read());
+    const dao = await daoFor(newProposal ?? {}, await reviewer.read());
     const place = {
       chainId,
       block: dao.block,
       isPartial: dao.history.searchedFrom !== undefined,
     };
     const timelock = options.executor ? lowerHex(options.executor) : dao.timelock;
-    if (draft) {
-      const review = await reviewer.reviewDraft(draft, { ...dao, timelock });
+    if (newProposal) {
+      const review = await reviewer.reviewNewProposal(newProposal, { ...dao, timelock });
       return { ...place, proposals: [warnOfOverlaps(review, await listOpenSettings(dao))] };
     }
     const { chosen, ...doubts } = await choose(dao, options.id, options["from-block"]).catch(

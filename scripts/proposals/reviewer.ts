@@ -11,8 +11,8 @@ import type { CreatedProposal } from "../../committee/proposals/chain/governors/
 import { guessCarriedObstacles } from "../../committee/proposals/chain/obstacles.ts";
 import { withinLimits } from "../../committee/proposals/chain/payload.ts";
 import { createSimulator } from "../../committee/proposals/chain/simulate.ts";
-import { openPool } from "../../committee/proposal-drafts/pool-calls.ts";
-import { draftSnapshot } from "../../committee/proposals/snapshot.ts";
+import { openPool } from "../../committee/proposing/pool-calls.ts";
+import { snapshotNewProposal } from "../../committee/proposals/snapshot.ts";
 import { createPublished } from "../../committee/proposals/chain/published.ts";
 import { governorAbi } from "../../committee/lib/abi.ts";
 import { ReviewError, messageOf } from "../../committee/lib/errors.ts";
@@ -22,8 +22,8 @@ import { readOptionalView } from "../../committee/chain/views.ts";
 import { examineProposal, judge } from "../../committee/page/review.ts";
 import type { Review } from "../../committee/page/review.ts";
 import { voteOf } from "../../committee/page/vote.ts";
-import type { Draft } from "../../committee/proposal-drafts/draft.ts";
-import { examineDraft, textOf, warningsOf } from "../../committee/page/propose/review-draft.ts";
+import type { NewProposal } from "../../committee/proposing/new-proposal.ts";
+import { examineNewProposal, textOf, warningsOf } from "../../committee/page/propose/review-new.ts";
 import { hasCode } from "../command-line/chain.ts";
 import type { Chain } from "../command-line/chain.ts";
 import { say } from "../command-line/terminal.ts";
@@ -32,25 +32,28 @@ import { openLog } from "./events.ts";
 import { bookReaderOf, cacheIn } from "./sources.ts";
 
 export { ReviewError };
-export type { Draft, Review };
+export type { NewProposal, Review };
 
 /** Without a chain nothing is simulated, and no old value is known. */
-export function reviewCalls(draft: Draft): Review {
+export function reviewCalls(newProposal: NewProposal): Review {
   const actions =
-    withinLimits(draft.actions)?.map((action) => ({ ...action, value: String(action.value) })) ?? null;
-  const { executor } = draft;
-  const snapshot = draftSnapshot({
+    withinLimits(newProposal.actions)?.map((action) => ({ ...action, value: String(action.value) })) ?? null;
+  const { executor } = newProposal;
+  const snapshot = snapshotNewProposal({
     dao: "Draft",
-    chainId: draft.chainId,
+    chainId: newProposal.chainId,
     actions,
     ...(executor && { accounts: { governor: executor, executor, treasury: [] } }),
     observedAt: Math.floor(Date.now() / 1_000),
-    ...textOf(draft),
+    ...textOf(newProposal),
   });
-  const obstacles = actions === null ? [] : guessCarriedObstacles(draft.actions);
+  const obstacles = actions === null ? [] : guessCarriedObstacles(newProposal.actions);
 
   return judge(
-    { ...voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex), ...warningsOf(draft, obstacles) },
+    {
+      ...voteOf(snapshot, snapshot.proposer.address, ZeroHash as Hex),
+      ...warningsOf(newProposal, obstacles),
+    },
     snapshot,
     null,
   );
@@ -71,10 +74,10 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
       `There is no contract at ${governor} on chain ${chainId}: check --governor and --rpc.`,
     );
   const goOnWithoutLogs = (error: unknown): null => {
-    const isDraft = options.file !== undefined;
-    if (!isDraft || meaningOf(error) === null) throw error;
+    const isUnproposed = options.file !== undefined;
+    if (!isUnproposed || meaningOf(error) === null) throw error;
 
-    say(`${messageOf(error).replace(/\.$/, "")}. The draft is reviewed without the governor's events.`);
+    say(`${messageOf(error).replace(/\.$/, "")}. The file is reviewed without the governor's events.`);
     return null;
   };
   let log = isGovernor ? await openLog(chain, governor, options).catch(goOnWithoutLogs) : null;
@@ -136,13 +139,17 @@ export async function openReviewer(chain: Chain, governor: Hex, options: Reading
     return readReview(dao);
   }
 
-  const reviewDraft = (draft: Draft, dao: Dao, proposer?: Hex): ReturnType<typeof examineDraft> =>
-    examineDraft(
-      draft,
+  const reviewNewProposal = (
+    newProposal: NewProposal,
+    dao: Dao,
+    proposer?: Hex,
+  ): ReturnType<typeof examineNewProposal> =>
+    examineNewProposal(
+      newProposal,
       dao,
       { simulate, published },
       { proposer, isGovernor, hasOtherExecutor: options.executor !== undefined },
     );
 
-  return { read, reviewProposal, reviewDraft, log };
+  return { read, reviewProposal, reviewNewProposal, log };
 }

@@ -94,12 +94,12 @@ function linesOf(vote: Review, escape: (text: string) => string) {
         ),
       ),
     );
-  const isDraft = id === "draft";
+  const isUnproposed = id === "draft";
   return {
     title: escape(printable(title.slice(0, 200) || "No title")),
     about: escape(
       printable(
-        isDraft
+        isUnproposed
           ? `A draft${dao === "Draft" ? "" : ` for ${dao}`}.`
           : `Proposal ${id} of ${dao}, by ${proposer ?? ""}.`,
       ),

@@ -6,7 +6,7 @@ import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import { describeAction } from "../../app/vote-view/action.ts";
 import { ballotOf, delegationOf, listSides, powerOf } from "../../app/wallet.ts";
-import { readDraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
+import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import { aLendingPool } from "../committee/pool/aLendingPool.ts";
 import { call } from "../committee/proposals/aProposal.ts";
 import { GATED_CALL, describeKind } from "../fixtures/aDaoWithCanceller.ts";
@@ -41,7 +41,7 @@ for (const kind of KINDS)
 
     /** Throws if `review` refuses the file. */
     function readForms(file: string): Forms {
-      readDraftFile(join(place.folder, file));
+      readProposalFile(join(place.folder, file));
 
       return (place.read(file) as { readonly governor: Forms }).governor;
     }
@@ -166,7 +166,7 @@ for (const kind of KINDS)
         );
 
       const many = Array.from({ length: 11 }, (_, i) => ({ ...GATED_CALL, value: BigInt(i) }));
-      const ofMany = await reviewer.reviewDraft(many, "Many");
+      const ofMany = await reviewer.reviewNewProposal(many, "Many");
       expect(String(ofMany.warnings).includes("takes at most 10")).to.equal(isBravo(kind));
       expect(await fails(dao.propose(many, "Many", dao.minnow))).to.equal(isBravo(kind));
 
@@ -175,8 +175,8 @@ for (const kind of KINDS)
       const block = await dao.proposer.provider!.getBlock("latest");
       const proposing = { target: addressOf(dao.governor), data: (await block!.getTransaction(0)).data };
       const reviews = [
-        await reviewer.reviewDraft(twice, "Twice"),
-        await reviewer.reviewDraft([proposing], "Propose it"),
+        await reviewer.reviewNewProposal(twice, "Twice"),
+        await reviewer.reviewNewProposal([proposing], "Propose it"),
         await reviewer.reviewNewest(),
       ];
 

@@ -1,9 +1,9 @@
 // The pool's owner, who makes exactly the calls that a node prints, and fills in their words in capitals.
 import { AbiCoder, FunctionFragment, Interface } from "ethers";
 import type { PinnedRpc } from "../../committee/chain/rpc.ts";
-import { callsFor } from "../../committee/proposal-drafts/calls.ts";
-import { openPool } from "../../committee/proposal-drafts/pool-calls.ts";
-import { parseWishes } from "../../committee/proposal-drafts/wishes.ts";
+import { callsFor } from "../../committee/proposing/calls.ts";
+import { openPool } from "../../committee/proposing/pool-calls.ts";
+import { parseWishes } from "../../committee/proposing/wishes.ts";
 import { readListings } from "../../committee/jobs/tripwires/listings.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";

@@ -2,7 +2,7 @@
 import { expect } from "chai";
 import { FunctionFragment, parseEther } from "ethers";
 import type { BaseContract, ParamType } from "ethers";
-import { isCap, writeTerm } from "../../committee/proposal-drafts/lines.ts";
+import { isCap, writeTerm } from "../../committee/proposing/lines.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Term } from "../../committee/pool/changes.ts";
 import { act } from "../committee/proposals/chain/aDaoWithPool.ts";
@@ -142,7 +142,7 @@ async function openReview(guarded: GuardedPool) {
     configurator: configurator && lowerHex(configurator.target as string),
   });
 
-  return (calls: readonly Action[]) => reviewer.reviewDraft(calls, "Change the configuration");
+  return (calls: readonly Action[]) => reviewer.reviewNewProposal(calls, "Change the configuration");
 }
 
 const toActions = ({ actions }: Awaited<ReturnType<typeof plan>>): Action[] =>

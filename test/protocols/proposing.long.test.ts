@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { Contract, Interface } from "ethers";
 import { listReopened, readStops } from "../../committee/page/propose/reopened.ts";
-import { chooseReopening, isCap, writeTerm } from "../../committee/proposal-drafts/lines.ts";
+import { chooseReopening, isCap, writeTerm } from "../../committee/proposing/lines.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { SuggestedProposal } from "../../committee/page/timeline/types.ts";
 import type { Term } from "../../committee/pool/changes.ts";
@@ -135,7 +135,7 @@ describeRows("A proposal's lines work on every protocol", (openRow, name) => {
       const readCautions = async (lines: readonly string[]): Promise<string> => {
         const { actions } = await plan(guarded, lines);
         const calls = actions.map(({ target, calldata }) => ({ target, data: calldata! }));
-        const { reverts, cautions } = await reviewer.reviewDraft(calls, "Change a ratio");
+        const { reverts, cautions } = await reviewer.reviewNewProposal(calls, "Change a ratio");
 
         expect(reverts).to.equal(false);
         return cautions.join();

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { writeTerm } from "../../committee/proposal-drafts/lines.ts";
+import { writeTerm } from "../../committee/proposing/lines.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Term } from "../../committee/pool/changes.ts";
 import type { ProposalAction } from "../../committee/proposals/snapshot.ts";
@@ -63,7 +63,7 @@ describeRows("A proposal changes only what it names", (openRow, name) => {
       pool: [lowerHex(pool.address)],
     });
     const calls = actions.map(({ target, calldata }) => ({ target, data: calldata! }));
-    const { review, does, why } = await reviewer.reviewDraft(calls, "Raise a threshold");
+    const { review, does, why } = await reviewer.reviewNewProposal(calls, "Raise a threshold");
     await execute(guarded, actions);
 
     expect([review.class, does.length, lacksCondition], why.join()).to.deep.equal(["Low", 1, false]);

@@ -11,7 +11,7 @@ import { computeAddress, id } from "ethers";
 import { Outbox } from "../../committee/alerts/outbox.ts";
 import { hasSeat, loadConfig } from "../../committee/config.ts";
 import { readOrder, signerOfOrder } from "../../committee/consensus/orders/order.ts";
-import { readDraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
+import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import type { Note } from "../../committee/jobs/tripwires/freeze-note.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
@@ -242,7 +242,7 @@ describe("What users of earlier releases have stored", function () {
   });
 
   it("opens as a proposal's calls", () => {
-    const { chainId, actions } = readDraftFile(locate("0.4.0/calls.json"));
+    const { chainId, actions } = readProposalFile(locate("0.4.0/calls.json"));
 
     expect(chainId).to.equal(31_337);
     expect(actions.map(({ target, value }) => [target, value])).to.deep.equal([

@@ -10,8 +10,8 @@ import { Outbox } from "../../committee/alerts/outbox.ts";
 import { readMember } from "../../committee/commands/keys.ts";
 import { hasSeat, loadConfig } from "../../committee/config.ts";
 import { readOrder, signerOfOrder } from "../../committee/consensus/orders/order.ts";
-import { readDraftFile } from "../../committee/proposal-drafts/file/draft-file.ts";
-import { readWishes } from "../../committee/proposal-drafts/wishes.ts";
+import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
+import { readWishes } from "../../committee/proposing/wishes.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { loadSigningKey } from "../../committee/lib/keys/keystore.ts";
@@ -174,7 +174,7 @@ describe("What users of 0.9.0 have stored", function () {
       parameter: "ltv",
       value: 66_00n,
     });
-    expect(readDraftFile(locate("calls.json")).actions).to.have.length(2);
+    expect(readProposalFile(locate("calls.json")).actions).to.have.length(2);
   });
 
   it("opens as an own model, and its card", async () => {
@@ -198,8 +198,8 @@ describe("What users of 0.9.0 have stored", function () {
     const entryPoints = [join(import.meta.dirname, "../../app/propose/link.tsx")];
     await build({ entryPoints, outfile, bundle: true, format: "esm" });
 
-    const { decodeDraft } = (await import(outfile)) as { decodeDraft: (code: string) => unknown };
-    expect(decodeDraft(readFileSync(locate("draft-link.txt"), "utf8").trim())).to.deep.equal({
+    const { decodeForm } = (await import(outfile)) as { decodeForm: (code: string) => unknown };
+    expect(decodeForm(readFileSync(locate("draft-link.txt"), "utf8").trim())).to.deep.equal({
       governor: GOVERNOR,
       pool: POOL,
       title: "Raise LINK’s LTV",

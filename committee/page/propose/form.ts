@@ -1,11 +1,11 @@
 // The body of POST /api/preview, and what its preview will cost. Nothing here reads the chain.
 import { z } from "zod";
-import { parseDraftFile } from "../../proposal-drafts/file/draft-file.ts";
-import { parseWishes } from "../../proposal-drafts/wishes.ts";
+import { parseProposalFile } from "../../proposing/file/proposal-file.ts";
+import { parseWishes } from "../../proposing/wishes.ts";
 import { ReviewError, messageOf } from "../../lib/errors.ts";
 import { parseJsonFile } from "../../lib/json-file.ts";
 import { addressesIn } from "../../proposals/decode/arguments.ts";
-import type { DraftForm } from "./types.ts";
+import type { ProposalForm } from "./types.ts";
 
 const MOST_CHANGES = 40;
 /** Checking a file's values holds up the preview that is running. */
@@ -33,7 +33,7 @@ const formSchema = z.strictObject({
       "are too many for a preview: use the command propose",
     ),
   account: address.optional(),
-}) satisfies z.ZodType<DraftForm>;
+}) satisfies z.ZodType<ProposalForm>;
 
 function readForm(body: unknown) {
   const { data: form, error } = formSchema.safeParse(body);
@@ -58,7 +58,8 @@ function readForm(body: unknown) {
           "",
         ];
   const head = [`# ${form.title}`, "", ...quoted];
-  const file = form.calls === "" ? undefined : parseDraftFile(parseJsonFile(form.calls, "The file of calls"));
+  const file =
+    form.calls === "" ? undefined : parseProposalFile(parseJsonFile(form.calls, "The file of calls"));
   const wishes = parseWishes(
     [...head, ...form.lines.map((line) => `- ${line}`)].join("\n"),
     (number) => `Change ${number - head.length}`,

@@ -1,7 +1,7 @@
 // What a proposer must know besides the effects: the votes needed, and whether the account may propose.
 import { ChainError } from "../../chain/errors.ts";
 import { readOptionalViews } from "../../chain/views.ts";
-import type { Transaction } from "../../proposal-drafts/draft.ts";
+import type { Transaction } from "../../proposing/new-proposal.ts";
 import { governorAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";

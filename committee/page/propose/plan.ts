@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import { readMany, readOptionalViews } from "../../chain/views.ts";
-import { callsFor } from "../../proposal-drafts/calls.ts";
-import { checkPayees } from "../../proposal-drafts/fund-calls.ts";
+import { callsFor } from "../../proposing/calls.ts";
+import { checkPayees } from "../../proposing/fund-calls.ts";
 import { cometAdapterAbi, stewardAbi } from "../../lib/abi.ts";
 import type { Call } from "../../lib/calls.ts";
 import { ReviewError } from "../../lib/errors.ts";

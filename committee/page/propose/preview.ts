@@ -1,12 +1,12 @@
 // What a draft would do, by the code of the command `propose`.
-import { assertOutcome, encodeProposal } from "../../proposal-drafts/draft.ts";
-import type { Draft } from "../../proposal-drafts/draft.ts";
+import { assertOutcome, encodeProposal } from "../../proposing/new-proposal.ts";
+import type { NewProposal } from "../../proposing/new-proposal.ts";
 import {
   CONDITION_CREATION,
   CONDITION_MISSING,
   SHARED_CONDITION,
   canCreateCondition,
-} from "../../proposal-drafts/unnamed-values.ts";
+} from "../../proposing/unnamed-values.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import { ReviewError } from "../../lib/errors.ts";
 import { lowerHex } from "../../lib/hex.ts";
@@ -23,8 +23,8 @@ import { findRefusal, readNeeds } from "./outlook.ts";
 import { planAtHead } from "./plan.ts";
 import type { PlanInput } from "./plan.ts";
 import { listReopened, warnOfReopening } from "./reopened.ts";
-import { addOwnWords, examineDraft } from "./review-draft.ts";
-import type { DraftFacts, DraftParties } from "./review-draft.ts";
+import { addOwnWords, examineNewProposal } from "./review-new.ts";
+import type { NewProposalFacts, Parties } from "./review-new.ts";
 import type { Preview } from "./types.ts";
 
 /** Plain data: a draft, and what the node knows. */
@@ -36,7 +36,7 @@ export interface PreviewInput extends PlanInput {
 }
 
 export type PreviewServices = DaoServices & {
-  readFacts(signal: AbortSignal, parties: DraftParties): Promise<DraftFacts>;
+  readFacts(signal: AbortSignal, parties: Parties): Promise<NewProposalFacts>;
 };
 
 type Offer = Pick<Preview, "transaction" | "failure" | "creation">;
@@ -61,7 +61,7 @@ export async function previewForm(
   if (plan === null) return null;
 
   const { actions, names, expected, warnings, stops } = plan;
-  const draft: Draft = { description: form.description, actions, warnings };
+  const newProposal: NewProposal = { description: form.description, actions, warnings };
 
   const tools = {
     // A simulator remembers failures, and every draft has the same id.
@@ -71,7 +71,7 @@ export async function previewForm(
   const proposer = form.account === undefined ? undefined : lowerHex(form.account);
   const parties = { proposer, isGovernor: true, patienceMs: POWER_PATIENCE_MS };
   const facts = await node.readFacts(signal, parties);
-  const { reverts, ...told } = await examineDraft(draft, dao, tools, parties, facts);
+  const { reverts, ...told } = await examineNewProposal(newProposal, dao, tools, parties, facts);
 
   const ofPrices = warnOfReopening(listReopened(stops, told), input.tripwires);
   const { notKnownYet = [], ...vote } = addOwnWords(told, names, ofPrices);
@@ -79,10 +79,10 @@ export async function previewForm(
   const encode = async (): Promise<Offer> => {
     if (reverts) throw new ReviewError(describeRevert(dao));
 
-    await assertOutcome(expected, draft, dao, true);
+    await assertOutcome(expected, newProposal, dao, true);
     if (plan.lacksCondition) return askForCondition(dao);
 
-    return { transaction: await encodeProposal(draft, dao), failure: null };
+    return { transaction: await encodeProposal(newProposal, dao), failure: null };
   };
   const offer = await encode().catch((error: unknown): Offer => {
     if (error instanceof ReviewError) return { transaction: null, failure: error.message };

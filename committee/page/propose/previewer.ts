@@ -17,7 +17,7 @@ import type { Form } from "./form.ts";
 import { mayShareBlock } from "./plan.ts";
 import { PreviewBudget } from "./preview-budget.ts";
 import type { PreviewServices } from "./preview.ts";
-import { readDraftFacts } from "./review-draft.ts";
+import { readNewProposalFacts } from "./review-new.ts";
 import { SharedReader } from "./shared-reader.ts";
 import type { Preview } from "./types.ts";
 
@@ -179,7 +179,7 @@ export class Previewer {
     };
     const services: PreviewServices = {
       ...offerDao(dao, readBook),
-      readFacts: (_, parties) => readDraftFacts(dao, parties),
+      readFacts: (_, parties) => readNewProposalFacts(dao, parties),
     };
     return sandbox.run("preview", input, services, signal);
   }

@@ -1,9 +1,9 @@
 // Whether calls reopen an asset whose price is in doubt. The proposer is told, and so are the voters.
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import type { PoolConfig } from "../../config.ts";
-import { WHOLE_POOL } from "../../proposal-drafts/lines.ts";
-import { openPool } from "../../proposal-drafts/pool-calls.ts";
-import type { ListedAsset } from "../../proposal-drafts/pool-calls.ts";
+import { WHOLE_POOL } from "../../proposing/lines.ts";
+import { openPool } from "../../proposing/pool-calls.ts";
+import type { ListedAsset } from "../../proposing/pool-calls.ts";
 import { listDoubts } from "../../jobs/tripwires/types.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import type { Call } from "../../lib/calls.ts";

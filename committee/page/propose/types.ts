@@ -48,7 +48,7 @@ export interface PoolChoices {
 }
 
 /** The body of POST /api/preview. */
-export interface DraftForm {
+export interface ProposalForm {
   readonly governor: string;
   readonly pool?: string | undefined;
   readonly title: string;

@@ -2,8 +2,8 @@
 import { ALL_COLLATERAL } from "../../chain/roster.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { readOptionalView } from "../../chain/views.ts";
-import { DAY_S, formatTokens, readRewards, readToken } from "../../proposal-drafts/funds.ts";
-import type { Token } from "../../proposal-drafts/funds.ts";
+import { DAY_S, formatTokens, readRewards, readToken } from "../../proposing/funds.ts";
+import type { Token } from "../../proposing/funds.ts";
 import { gateAbi, oracleAbi, rebalancerAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { RISK_NAMES, percent, sentence } from "../../lib/words.ts";

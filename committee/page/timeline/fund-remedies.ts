@@ -3,8 +3,8 @@
 import { MaxUint256, id, keccak256 } from "ethers";
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { readMany, readOptionalView, readOptionalViews, readViews } from "../../chain/views.ts";
-import { distributorAbi, formatTokens } from "../../proposal-drafts/funds.ts";
-import type { Rewards, Token } from "../../proposal-drafts/funds.ts";
+import { distributorAbi, formatTokens } from "../../proposing/funds.ts";
+import type { Rewards, Token } from "../../proposing/funds.ts";
 import { findUnapproved, findVaultLimit } from "../../jobs/hooks/funds/obstacles.ts";
 import type { Read } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../lib/abi.ts";

@@ -1,7 +1,7 @@
 // How the rewards and the treasury stand now, and what ends a suspension or a move.
 import { readOptionalViews, readView, readViews, silence } from "../../chain/views.ts";
-import { DAY_S, formatTokens, readRewards } from "../../proposal-drafts/funds.ts";
-import { BLANK, writeRate } from "../../proposal-drafts/lines.ts";
+import { DAY_S, formatTokens, readRewards } from "../../proposing/funds.ts";
+import { BLANK, writeRate } from "../../proposing/lines.ts";
 import { WORD } from "../../jobs/hooks/funds/due.ts";
 import { FOREIGN_RATE, REASON, hasForeignRate, listObstacles } from "../../jobs/hooks/funds/obstacles.ts";
 import { gateAbi, rebalancerAbi } from "../../lib/abi.ts";

@@ -1,5 +1,5 @@
 // The proposal that ends a restriction, with the values from before it.
-import { BLANK, LIFTINGS, WHOLE_POOL, wordFor, writeTerm } from "../../proposal-drafts/lines.ts";
+import { BLANK, LIFTINGS, WHOLE_POOL, wordFor, writeTerm } from "../../proposing/lines.ts";
 import { NATIVE } from "../../lib/token.ts";
 import type { SetSwitch } from "../../pool/controls.ts";
 import type { NamedLimit } from "./limits.ts";

@@ -5,7 +5,7 @@ import { NOBODY } from "../../chain/logs.ts";
 import { readMany, readOptionalView } from "../../chain/views.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { rehearse } from "../simulation/governor/rehearse.ts";
-import type { NewProposal, OpenProposal, Rehearsed } from "../simulation/governor/rehearse.ts";
+import type { ProposalToRehearse, OpenProposal, Rehearsed } from "../simulation/governor/rehearse.ts";
 import type { Cast } from "../simulation/governor/stage.ts";
 import type { Execution, ProposalAction } from "../snapshot.ts";
 import type { Dao } from "./dao.ts";
@@ -67,7 +67,7 @@ export const foreseeExecution = (
 
 async function follow(
   actions: readonly ProposalAction[],
-  proposal: OpenProposal | NewProposal,
+  proposal: OpenProposal | ProposalToRehearse,
   { config: { governor }, kind, timelock, votesAt, token, times, at }: Dao,
 ): Promise<Rehearsed> {
   // Agora's governor names its hooks, so this is known on an endpoint without state overrides too.

@@ -64,7 +64,7 @@ function median(values: readonly number[]): number {
 
 /** When power was measured, and `freshBlocks` before; null while the vote has not begun. */
 export interface Measured {
-  /** "now" for a draft: the newest block counts, although its timepoint has not passed. */
+  /** "now" for a new proposal: the newest block counts, although its timepoint has not passed. */
   readonly measured: bigint | "now";
   readonly before: bigint;
   readonly fromBlock: bigint;

@@ -7,7 +7,7 @@ import { findType } from "../../../committee/proposals/chain/governors/governor.
 import type {
   CallLists,
   GovernorKind,
-  ProposalDraft,
+  ProposeArguments,
   SubmittedProposal,
 } from "../../../committee/proposals/chain/governors/governor.ts";
 import {
@@ -198,8 +198,8 @@ export async function readForms(
   const kind = governor === undefined ? USUAL_KIND : await readKind(governor, askWith(plan));
   const timelocks = governor === undefined ? [] : await kind.readTimelocks(governor, askWith(plan));
 
-  const draft = { ...toLists(calls), description, type: findType(lowerHex(executor), timelocks) };
-  return (await submitAs(plan, governor ?? executor, kind, draft)).forms;
+  const newProposal = { ...toLists(calls), description, type: findType(lowerHex(executor), timelocks) };
+  return (await submitAs(plan, governor ?? executor, kind, newProposal)).forms;
 }
 
 /** Where the later steps take a number, it is that of the newest proposal with these calls that is under way. */
@@ -207,13 +207,13 @@ async function submitAs(
   plan: Plan,
   governor: string,
   kind: GovernorKind,
-  draft: ProposalDraft,
+  newProposal: ProposeArguments,
 ): Promise<Required<Submission>> {
-  const { targets, values, calldatas, description } = draft;
-  const propose = kind.propose(governor, draft).data;
+  const { targets, values, calldatas, description } = newProposal;
+  const propose = kind.propose(governor, newProposal).data;
   const toForms = (id: bigint): Forms => ({
     propose,
-    ...encodeSteps(kind, governor, { ...draft, id, descriptionHash: hashOfText(description) }),
+    ...encodeSteps(kind, governor, { ...newProposal, id, descriptionHash: hashOfText(description) }),
   });
   if (kind.numbering === undefined) return { description, progress: undefined, forms: toForms(0n) };
 

@@ -12,7 +12,7 @@ export const LAYERS = [
   "pool",
   "scoring",
   "proposals",
-  "proposal-drafts",
+  "proposing",
   "consensus",
   "alerts",
   "jobs",

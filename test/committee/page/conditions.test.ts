@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import { network } from "hardhat";
-import { draftSnapshot } from "../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
 import { conditionAbi } from "../../../committee/lib/abi.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
@@ -37,7 +37,7 @@ async function aCondition() {
       ),
     read: async (target: Hex = condition, trusted?: Hex) => {
       const [one] = await readConditions(
-        draftSnapshot({ dao: "DAO", actions: [{ target, calldata }] }),
+        snapshotNewProposal({ dao: "DAO", actions: [{ target, calldata }] }),
         await pin(),
         trusted,
       );

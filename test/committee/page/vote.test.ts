@@ -87,7 +87,7 @@ describe("A proposal at Venus, whose vault keeps the votes", () => {
     };
 
     for (const other of [payment, reward]) {
-      const { why } = await reviewer.reviewDraft([other, reward], "# A grant");
+      const { why } = await reviewer.reviewNewProposal([other, reward], "# A grant");
       expect(why.join(" ")).to.contain("100 % of the quorum");
     }
   });

@@ -3,7 +3,7 @@ import { AbiCoder, ZeroAddress, parseEther } from "ethers";
 import { accountOf } from "../../../committee/proposals/effects/list.ts";
 import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
 import { classOf, scoreDangers } from "../../../committee/proposals/score.ts";
-import { draftSnapshot } from "../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
 import type { ProposalAction, ProposalJson } from "../../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { createDice } from "../../simulator/dice.ts";
@@ -59,7 +59,7 @@ function snapshotAfter(
   action: ProposalAction,
   known: Partial<ProposalJson> = {},
 ) {
-  return draftSnapshot({
+  return snapshotNewProposal({
     dao: "Harbour",
     actions: [{ ...action, value: String(action.value) }],
     precedent: precedentOf(
@@ -120,7 +120,7 @@ describe("What a DAO has done before", () => {
       anAction(TREASURY, call("fund()")),
       anAction(USDC, call("transfer(address,uint256)", PAYEE, 5)),
     ];
-    const snapshot = draftSnapshot({
+    const snapshot = snapshotNewProposal({
       dao: "Harbour",
       actions: actions.map((one) => ({ ...one, value: "0" })),
     });

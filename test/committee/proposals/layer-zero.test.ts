@@ -3,7 +3,7 @@ import { AbiCoder, ZeroHash, concat, toBeHex, zeroPadValue } from "ethers";
 import { accountOf } from "../../../committee/proposals/effects/list.ts";
 import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
 import { classOf, scoreDangers } from "../../../committee/proposals/score.ts";
-import { draftSnapshot } from "../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
 import type { ProposalJson } from "../../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { call } from "./aProposal.ts";
@@ -36,7 +36,7 @@ function judge(calldata: Hex, known: Partial<ProposalJson> = {}) {
     delegatecall: false,
   } as const;
   const made = [{ ...action, value: 0n }];
-  const snapshot = draftSnapshot({
+  const snapshot = snapshotNewProposal({
     dao: "Harbour",
     actions: [action],
     precedent: precedentOf(made, [made, made]),

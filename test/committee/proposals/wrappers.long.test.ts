@@ -4,7 +4,7 @@ import { knownFunctions } from "../../../committee/proposals/decode/functions.ts
 import { accountOf } from "../../../committee/proposals/effects/list.ts";
 import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
 import { classOf, scoreDangers } from "../../../committee/proposals/score.ts";
-import { draftSnapshot } from "../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
 import type { ProposalAction, ProposalJson } from "../../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { PROXY, RECEIVER, WRAPPERS } from "../../../research/proposals/wrappers.ts";
@@ -39,7 +39,7 @@ function judge(
   known: Partial<ProposalJson> = {},
 ) {
   const executed = past.map((one) => [one]);
-  const snapshot = draftSnapshot({
+  const snapshot = snapshotNewProposal({
     dao: "Harbour",
     actions: [{ ...action, value: "0" }],
     precedent: precedentOf([action], executed),

@@ -71,7 +71,7 @@ export async function aReviewer(
       const { reviewer, dao } = await open(tamper);
       return reviewer.reviewProposal(dao.history.proposals.at(-1)!, dao);
     },
-    reviewDraft: async (calls: readonly Action[], description: string) => {
+    reviewNewProposal: async (calls: readonly Action[], description: string) => {
       const { reviewer, dao, clear } = await open();
       const plain = { signature: null, encoding: "selector", delegatecall: false } as const;
       const actions = calls.map(({ target, data, value = 0n }) => ({
@@ -81,7 +81,7 @@ export async function aReviewer(
         value,
       }));
 
-      return reviewer.reviewDraft({ actions, description }, dao).finally(clear);
+      return reviewer.reviewNewProposal({ actions, description }, dao).finally(clear);
     },
   };
 }

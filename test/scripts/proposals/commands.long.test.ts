@@ -236,7 +236,7 @@ describe("The commands about proposals", function () {
         [["--governor", world.governor, "7"], /has no proposal 7\./],
         [
           [world.write("bad.json", { calls: [{ to: "0x1" }] })],
-          /^bad\.json is no draft: "calls\.0\.to" must be/,
+          /^bad\.json is no proposal file: "calls\.0\.to" must be/,
         ],
         [[world.write("far.json", { chainId: 1, calls: [{ to: THIEF, data: "0x" }] })], /is for chain 1,/],
       ];

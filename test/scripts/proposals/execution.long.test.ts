@@ -34,10 +34,10 @@ describe("The review lets the governor itself queue and execute a proposal", () 
       const dao = await deployExistingDao(connection, kind);
       await dao.token.transfer(dao.timelock, parseEther("100000"));
       await networkHelpers.mine(FRESH_BLOCKS);
-      const { reviewNewest, reviewDraft } = await aReviewer(connection, dao.governor);
+      const { reviewNewest, reviewNewProposal } = await aReviewer(connection, dao.governor);
       const calls = [{ target: addressOf(dao.token), data: GRANT }];
 
-      const draft = await reviewDraft(calls, TEXT);
+      const draft = await reviewNewProposal(calls, TEXT);
       expect([draft.review.class, listDoubts(draft)]).to.deep.equal(["Low", []]);
 
       const proposal = await dao.propose(calls, TEXT);
@@ -143,11 +143,12 @@ describe("The review lets the governor itself queue and execute a proposal", () 
 
     for (const [how, finding] of Object.entries(FINDINGS))
       it(`and says Strict where it "${how}"`, async () => {
-        const { bend, reviewNewest, reviewDraft, token } = await networkHelpers.loadFixture(withTimelock);
+        const { bend, reviewNewest, reviewNewProposal, token } =
+          await networkHelpers.loadFixture(withTimelock);
         expect((await reviewNewest()).review.class).to.equal("Low");
 
         await bend(how as keyof typeof FINDINGS);
-        const draft = await reviewDraft([{ target: addressOf(token), data: GRANT }], TEXT);
+        const draft = await reviewNewProposal([{ target: addressOf(token), data: GRANT }], TEXT);
         for (const { review, does, unchecked, contributions } of [await reviewNewest(), draft]) {
           expect(review).to.deep.equal({ class: "Strict", scoreBps: 100_00 });
           expect(contributions.reduce((sum, { bps }) => sum + bps, 0)).to.equal(100_00);

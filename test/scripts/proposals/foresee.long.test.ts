@@ -55,7 +55,7 @@ describe("The review of a draft", () => {
       encoding: "selector",
       delegatecall: false,
     } as const;
-    const draft = await reviewer.reviewDraft(
+    const draft = await reviewer.reviewNewProposal(
       { description: "Nothing", actions: [action] },
       await reviewer.read(),
       lowerHex(dao.proposer.address),

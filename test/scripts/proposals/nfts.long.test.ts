@@ -24,7 +24,9 @@ async function aDaoOfNfts() {
 
   const reviewer = await aReviewer(connection, governor);
   const describeCall = async (data: string, token: typeof nfts | typeof coins = nfts): Promise<string> =>
-    (await reviewer.reviewDraft([{ target: addressOf(token), data }], "Transfer a prize.")).does.join(" ");
+    (await reviewer.reviewNewProposal([{ target: addressOf(token), data }], "Transfer a prize.")).does.join(
+      " ",
+    );
 
   return { ...reviewer, describeCall, nfts, coins, governor, treasury: addressOf(timelock) };
 }
@@ -62,7 +64,7 @@ describe("The review of a DAO that votes with NFTs", () => {
     });
 
   it("is Elevated for one NFT, however many a stranger has given to the treasury", async () => {
-    const { nfts, treasury, reviewDraft } = await load();
+    const { nfts, treasury, reviewNewProposal } = await load();
     const calls = [
       call("transferFrom(address,address,uint256)", treasury, WINNER, 5_003),
       call("approve(address,uint256)", WINNER, 5_003),
@@ -77,7 +79,7 @@ describe("The review of a DAO that votes with NFTs", () => {
       await networkHelpers.mine(8_000);
 
       for (const data of calls) {
-        const { review, unchecked } = await reviewDraft(
+        const { review, unchecked } = await reviewNewProposal(
           [{ target: addressOf(nfts), data }],
           "Transfer a prize.",
         );

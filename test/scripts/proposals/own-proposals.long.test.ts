@@ -47,10 +47,10 @@ const to = (contract: BaseContract, signature: string, ...args: unknown[]): Acti
 describe("The review of a proposal that installs the gate", () => {
   for (const kind of [CURRENT, OLDER_KINDS[0]!, ...SEAT_KINDS])
     it(`says what the canceller can do, and stays Strict, ${describeKind(kind)}`, async () => {
-      const { dao, oracle, reviewDraft } = await aDaoWithCommittee(kind);
+      const { dao, oracle, reviewNewProposal } = await aDaoWithCommittee(kind);
       const { install } = await listGateCalls(dao, await deployCanceller(connection, dao, kind, oracle));
 
-      const { review, does, why } = await reviewDraft(install, INSTALLING);
+      const { review, does, why } = await reviewNewProposal(install, INSTALLING);
       expect(review.class).to.equal("Strict");
       expect([...does, ...why].join("\n"))
         .to.match(/Breakwater's \w+Canceller .* can only cancel proposals that miss their raised quorum/)
@@ -59,10 +59,10 @@ describe("The review of a proposal that installs the gate", () => {
     });
 
   it("says where our code serves or obeys a stranger", async () => {
-    const { dao, oracle, suite, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const { dao, oracle, suite, reviewNewProposal } = await networkHelpers.loadFixture(aCurrentDao);
     const describeGrant = async (canceller: BaseContract, role = CANCELLER_ROLE): Promise<string> => {
       const grant = to(dao.timelock, "grantRole(bytes32,address)", role, addressOf(canceller));
-      const [first = ""] = (await reviewDraft([grant], INSTALLING)).does;
+      const [first = ""] = (await reviewNewProposal([grant], INSTALLING)).does;
 
       expect(first).not.to.contain("can only cancel");
       return first;
@@ -106,7 +106,7 @@ describe("The review of a proposal that installs the gate", () => {
 
 describe("The review of a proposal that seats a model", () => {
   it("names the member, the shipped model and the earned weights that are reset, and is Strict", async () => {
-    const { suite, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const { suite, reviewNewProposal } = await networkHelpers.loadFixture(aCurrentDao);
     const { committee, registry, memberInputs, admin } = suite;
     const manifest = new URL("../../../committee/models/attention-6h-40/manifest.json", import.meta.url);
     const { sha256 } = JSON.parse(readFileSync(manifest, "utf8")) as { sha256: string };
@@ -117,7 +117,7 @@ describe("The review of a proposal that seats a model", () => {
 
     const members = memberInputs.with(2, { ...memberInputs[2]!, modelHash: sha256 });
     const data = committee.interface.encodeFunctionData("configure", [members, 1, 2, 2]);
-    const seat = (text: string) => reviewDraft([{ target: addressOf(committee), data }], text);
+    const seat = (text: string) => reviewNewProposal([{ target: addressOf(committee), data }], text);
 
     const { does, why, review } = await seat("Give a new model a seat in the committee");
     expect(does).to.deep.equal([
@@ -138,19 +138,19 @@ describe("The review of a proposal while a gate is live", () => {
 
   for (const kind of SEAT_KINDS)
     it(`is Strict for a change of the guardian's seat ${describeKind(kind)}`, async () => {
-      const { dao, oracle, reviewDraft } = await aDaoWithCommittee(kind);
+      const { dao, oracle, reviewNewProposal } = await aDaoWithCommittee(kind);
       const calls = await listGateCalls(dao, await deployCanceller(connection, dao, kind, oracle));
       await dao.enact(calls.install);
 
       for (const action of [calls.remove[0]!, encodeSeating(dao, addressOf(dao.timelock))]) {
-        const { review, does } = await reviewDraft([action], TEXT);
+        const { review, does } = await reviewNewProposal([action], TEXT);
         expect(review.class).to.equal("Strict");
         expect(does.join()).to.contain("Can weaken the DAO's risk gate");
       }
     });
 
   it("gives the highest score for new code or a new ruler of the voting token, and none for a transfer", async () => {
-    const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const { dao, oracle, reviewNewProposal } = await networkHelpers.loadFixture(aCurrentDao);
     const { token } = dao;
     await dao.enact(
       (await listGateCalls(dao, await deployCanceller(connection, dao, CURRENT, oracle))).install,
@@ -166,14 +166,14 @@ describe("The review of a proposal while a gate is live", () => {
       to(proxyAdmin, "transferOwnership(address)", STRANGER),
     ];
     for (const action of weakening)
-      expect((await reviewDraft([action], TEXT)).review.scoreBps, action.data).to.equal(100_00);
+      expect((await reviewNewProposal([action], TEXT)).review.scoreBps, action.data).to.equal(100_00);
 
-    const { does } = await reviewDraft([to(token, "transfer(address,uint256)", STRANGER, 1)], TEXT);
+    const { does } = await reviewNewProposal([to(token, "transfer(address,uint256)", STRANGER, 1)], TEXT);
     expect(does.join()).not.to.contain("risk gate");
   });
 
   it("names new risk settings, and the revoker's role", async () => {
-    const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const { dao, oracle, reviewNewProposal } = await networkHelpers.loadFixture(aCurrentDao);
     const canceller = await deployCanceller(connection, dao, CURRENT, oracle);
     const settings = [2_500, 6_000, 15_000, 20_000, 60, 120, 7_200];
     const calls = [
@@ -181,17 +181,17 @@ describe("The review of a proposal while a gate is live", () => {
       to(oracle, "grantRole(bytes32,address)", id("REVOKER_ROLE"), STRANGER),
     ];
 
-    expect((await reviewDraft(calls, TEXT)).does.join())
+    expect((await reviewNewProposal(calls, TEXT)).does.join())
       .to.match(/2,500 .* 6,000 .* 15,000 and 20,000 .* 60 and 120 .* 7,200/)
       .and.contain("REVOKER_ROLE");
   });
 
   it("is Strict for every call that can weaken the gate, and for no other", async () => {
-    const { dao, oracle, reviewDraft } = await networkHelpers.loadFixture(aCurrentDao);
+    const { dao, oracle, reviewNewProposal } = await networkHelpers.loadFixture(aCurrentDao);
     const { timelock, governor } = dao;
     const canceller = await deployCanceller(connection, dao, CURRENT, oracle);
     const calls = await listGateCalls(dao, canceller);
-    const classOf = async (action: Action) => (await reviewDraft([action], TEXT)).review.class;
+    const classOf = async (action: Action) => (await reviewNewProposal([action], TEXT)).review.class;
 
     const lowering = to(governor, "updateQuorumNumerator(uint256)", 3);
     expect(await classOf(lowering), "without a gate").to.equal("Elevated");
@@ -214,7 +214,7 @@ describe("The review of a proposal while a gate is live", () => {
     const hidden = await ethers.deployContract("PreparedCall");
     await dao.enact([to(timelock, "grantRole(bytes32,address)", ZeroHash, addressOf(hidden))]);
     await hidden.prepare(timelock, calls.remove[0]!.data);
-    const { review, does } = await reviewDraft([to(hidden, "poke()")], TEXT);
+    const { review, does } = await reviewNewProposal([to(hidden, "poke()")], TEXT);
     expect(review.class).to.equal("Strict");
     expect(does.join()).to.contain("as the simulation shows");
 

@@ -2,7 +2,7 @@
 import { keccak256, toBeHex } from "ethers";
 import { readAllLogs, topicOf } from "../../../chain/logs.ts";
 import type { Rpc } from "../../../chain/rpc.ts";
-import { distributorAbi } from "../../../proposal-drafts/funds.ts";
+import { distributorAbi } from "../../../proposing/funds.ts";
 import { gateAbi, gateRoundsAbi, oracleAbi, rebalancerAbi, stakingGateAbi } from "../../../lib/abi.ts";
 import type { Call, View } from "../../../lib/calls.ts";
 import type { Hex } from "../../../lib/hex.ts";

@@ -1,7 +1,7 @@
 // What keeps a gate from stopping rewards, or an edge of the treasury from moving funds. It does not depend on the score, so
 // it is known before a crash. The health check, `check` and Markets all ask here.
 import type { Answers } from "../../../chain/views.ts";
-import { distributorAbi } from "../../../proposal-drafts/funds.ts";
+import { distributorAbi } from "../../../proposing/funds.ts";
 import { gateAbi, rebalancerAbi } from "../../../lib/abi.ts";
 import type { View } from "../../../lib/calls.ts";
 import { tokenAbi, tokenVaultAbi } from "../../../lib/token.ts";

@@ -20,7 +20,7 @@ export interface CallLists {
   readonly calldatas: readonly string[];
 }
 
-export interface ProposalDraft extends CallLists {
+export interface ProposeArguments extends CallLists {
   readonly description: string;
   /** 0 for a normal proposal. */
   readonly type: bigint;
@@ -56,7 +56,7 @@ export interface VotingToken {
 }
 
 export interface QuorumQuery {
-  /** 0 for a draft. */
+  /** 0 for a new proposal. */
   readonly id: bigint;
   /** When the votes were measured, in the governor's clock; null while that has not passed. */
   readonly start: bigint | null;
@@ -114,7 +114,7 @@ export interface GovernorKind {
 
   /** By this `review` opens a call of `propose`. Name its lists `targets`, `values`, `signatures` and `calldatas`. */
   readonly proposeSignature: string;
-  readonly propose: (governor: string, draft: ProposalDraft) => Call;
+  readonly propose: (governor: string, newProposal: ProposeArguments) => Call;
   /** The call that casts each vote which the governor takes. */
   readonly ballots: (
     governor: string,

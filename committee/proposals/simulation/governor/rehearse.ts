@@ -18,7 +18,7 @@ export interface OpenProposal {
 }
 
 /** A proposal that the rehearsal has to make first. */
-export interface NewProposal {
+export interface ProposalToRehearse {
   readonly description: string;
   readonly type: bigint;
 }
@@ -41,7 +41,7 @@ export const listCalls = (actions: readonly ProposalAction[]) =>
 /** Rejects where the endpoint fails, or gives this request no answer, so that no verdict depends on that. */
 export async function rehearse(
   actions: readonly ProposalAction[],
-  proposal: OpenProposal | NewProposal,
+  proposal: OpenProposal | ProposalToRehearse,
   cast: Cast,
   at: SimulatingReader,
 ): Promise<Rehearsed> {
@@ -103,7 +103,7 @@ const measureWait = (now: bigint, timepoint: bigint): bigint => (timepoint < now
 
 async function rehearseNew(
   actions: readonly ProposalAction[],
-  { description, type }: NewProposal,
+  { description, type }: ProposalToRehearse,
   cast: Cast,
   stage: Stage,
 ): Promise<Execution> {

@@ -1,5 +1,5 @@
 // Gates, rebalancers and edges that the parameters no longer have. The record names each for as long as it has rights or funds.
-import { distributorAbi } from "../../../../committee/proposal-drafts/funds.ts";
+import { distributorAbi } from "../../../../committee/proposing/funds.ts";
 import { gateAbi, rebalancerAbi, stakingGateAbi } from "../../../../committee/lib/abi.ts";
 import { tokenAbi } from "../../../../committee/lib/token.ts";
 import { answerOf } from "../../../planning/listings.ts";

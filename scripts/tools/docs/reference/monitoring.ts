@@ -51,7 +51,7 @@ const PUBLIC_ROUTES: Routes = {
     "The transactions of a proposal's stages, and its voters' reasons.",
   "/api/choices": "What the form for proposals offers: assets with their terms, rewards, vaults and tokens.",
   "/api/preview":
-    "Takes a `POST` with a `DraftForm`, and answers with its review and the transaction that proposes it. [Limits](page.md#proposing).",
+    "Takes a `POST` with a `ProposalForm`, and answers with its review and the transaction that proposes it. [Limits](page.md#proposing).",
 };
 
 /** Every kind of node serves their routes. */

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { MaxUint256, toBeHex } from "ethers";
 import { network } from "hardhat";
-import { parseDraftFile } from "../../../../committee/proposal-drafts/file/draft-file.ts";
+import { parseProposalFile } from "../../../../committee/proposing/file/proposal-file.ts";
 import { callFunds } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import type { FundContracts } from "../../../../committee/jobs/hooks/funds/call-funds.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
@@ -82,7 +82,7 @@ async function readMarkets(hooks: FundContracts, dao?: Account, fromBlock = 0) {
 /** The DAO makes the calls behind the button on Markets, read as the form reads them. Resolves with the notes. */
 async function pressButton(hooks: FundContracts, dao: Account): Promise<string> {
   const { proposal } = (await readMarkets(hooks, dao))[0]!;
-  const { actions } = parseDraftFile(parseJsonFile(proposal!.calls!, "The calls"));
+  const { actions } = parseProposalFile(parseJsonFile(proposal!.calls!, "The calls"));
 
   for (const { target, calldata } of actions) await dao.sendTransaction({ to: target, data: calldata });
   return proposal!.notes!.join(" ");

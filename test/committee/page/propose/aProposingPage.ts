@@ -5,7 +5,7 @@ import type { PageInput } from "../../../../committee/page/listener.ts";
 import type { PageState } from "../../../../committee/page/types.ts";
 import type { ProposingDeps } from "../../../../committee/page/propose/daos.ts";
 import { addProposing } from "../../../../committee/page/propose/routes.ts";
-import type { DraftForm, Preview, VoteRecord } from "../../../../committee/page/propose/types.ts";
+import type { ProposalForm, Preview, VoteRecord } from "../../../../committee/page/propose/types.ts";
 import { readDao } from "../../../../committee/proposals/chain/dao.ts";
 import type { Dao } from "../../../../committee/proposals/chain/dao.ts";
 import { createGovernorLog } from "../../../../committee/proposals/chain/governor-log.ts";
@@ -67,7 +67,7 @@ export async function aProposingPage(
   const wait = (ms = 60_000): number => (now += ms);
   const post = (body: string, signal: AbortSignal | null = null): Promise<Response> =>
     fetch(`http://${server.address}/api/preview`, { method: "POST", body, signal });
-  const toBody = (form: Partial<DraftForm>): string =>
+  const toBody = (form: Partial<ProposalForm>): string =>
     JSON.stringify({ governor, title: "A title", text: "", lines: [], calls: "", ...form });
 
   async function readJson<Answer>(asking: Promise<Response>): Promise<Answer> {
@@ -83,7 +83,7 @@ export async function aProposingPage(
     wait,
     post,
     toBody,
-    preview: (form: Partial<DraftForm>) => readJson<Preview>(post(toBody(form))),
+    preview: (form: Partial<ProposalForm>) => readJson<Preview>(post(toBody(form))),
     readState: () => readJson<PageState>(fetch(`http://${server.address}/api/state`)),
     readRecord: (id: bigint) =>
       readJson<VoteRecord>(fetch(`http://${server.address}/api/vote-record?governor=${governor}&id=${id}`)),

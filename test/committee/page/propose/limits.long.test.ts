@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import type { DraftForm } from "../../../../committee/page/propose/types.ts";
+import type { ProposalForm } from "../../../../committee/page/propose/types.ts";
 import { DAO_KINDS, deployExistingDao } from "../../../fixtures/anExistingDao.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
@@ -60,7 +60,7 @@ describe("The previews of a node", function () {
   beforeEach(() => page.wait(3_600_000));
   after(() => page.close());
 
-  const FAULTS: readonly (readonly [Partial<DraftForm>, string])[] = [
+  const FAULTS: readonly (readonly [Partial<ProposalForm>, string])[] = [
     [{ title: " ", calls: CALLS }, "The draft's title is empty"],
     [{}, "The draft asks for no change"],
     [

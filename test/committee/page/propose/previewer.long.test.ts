@@ -3,12 +3,12 @@ import { Interface, parseEther, toBeHex } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import type { PoolConfig } from "../../../../committee/config.ts";
-import type { DraftForm } from "../../../../committee/page/propose/types.ts";
+import type { ProposalForm } from "../../../../committee/page/propose/types.ts";
 import { DAO_KINDS, deployExistingDao } from "../../../fixtures/anExistingDao.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { STORIES, aLendingPool } from "../../pool/aLendingPool.ts";
 import { aPoolConfig } from "../timeline/aTimelineReader.ts";
-import { CONDITION_CREATION } from "../../../../committee/proposal-drafts/unnamed-values.ts";
+import { CONDITION_CREATION } from "../../../../committee/proposing/unnamed-values.ts";
 import { ensureCreate2Factory } from "../../../../scripts/planning/create2-factory.ts";
 import { aPacedPage } from "./aPacedPage.ts";
 import type { PacedPage } from "./aPacedPage.ts";
@@ -54,7 +54,7 @@ describe("Previews on the real Aave, behind a node's pacing", function () {
       ? `${asset}'s LTV to ${10 + visitor} %`
       : `${asset}'s supply cap to ${visitor}000000`;
   };
-  const aDraft = (line: string, visitor: number): Partial<DraftForm> => ({
+  const aDraft = (line: string, visitor: number): Partial<ProposalForm> => ({
     title: `Draft ${visitor}`,
     lines: [line],
     account: anAccount(visitor),
@@ -218,7 +218,7 @@ describe("Previews on the real Aave, behind a node's pacing", function () {
     afterEach(() => restore());
 
     /** The preview that follows the change must be the one that a visitor gets after a long pause. */
-    async function assertSeen(draft: Partial<DraftForm>, change: () => Promise<unknown>): Promise<void> {
+    async function assertSeen(draft: Partial<ProposalForm>, change: () => Promise<unknown>): Promise<void> {
       const before = await page.preview(draft);
       await change();
       const after = await page.preview(draft);

@@ -1,7 +1,7 @@
 import type { NetworkConnection } from "hardhat/types/network";
 import { wordsOf } from "../../../../committee/page/words.ts";
 import { classOf, scoreProposal } from "../../../../committee/proposals/score.ts";
-import { draftSnapshot } from "../../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../../committee/proposals/snapshot.ts";
 import { createSimulator } from "../../../../committee/proposals/chain/simulate.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
@@ -41,10 +41,10 @@ export async function simulated(
     async () => (await setting.book?.()) ?? null,
     pools,
   )(
-    { ...input, actions: draftSnapshot(draft).actions!, estate: (setting.estate ?? []).map(lowerHex) },
+    { ...input, actions: snapshotNewProposal(draft).actions!, estate: (setting.estate ?? []).map(lowerHex) },
     { reader, blockHash: block.hash, signal: NEVER },
   );
-  const snapshot = draftSnapshot({ ...draft, simulation });
+  const snapshot = snapshotNewProposal({ ...draft, simulation });
   const { scoreBps } = scoreProposal(snapshot);
   return {
     ...wordsOf(snapshot),

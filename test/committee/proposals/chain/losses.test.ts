@@ -107,7 +107,7 @@ describe("A proposal's class, against what the DAO loses by it", () => {
       act(permit2, "approve(address,address,uint160,uint48)", dollar.target, thief, SMALL, 2n ** 40n),
     ];
 
-    expect((await reviewer.reviewDraft(actions, TEXT)).review.class).to.equal("Low");
+    expect((await reviewer.reviewNewProposal(actions, TEXT)).review.class).to.equal("Low");
   });
 
   it("is Strict if a market delegates five quorums, although the proposal reverts while it is scored", async () => {

@@ -5,7 +5,7 @@ import { ChainError } from "../../../../committee/chain/errors.ts";
 import type { RawLog } from "../../../../committee/chain/logs.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
-import { examineDraft } from "../../../../committee/page/propose/review-draft.ts";
+import { examineNewProposal } from "../../../../committee/page/propose/review-new.ts";
 import { readDao } from "../../../../committee/proposals/chain/dao.ts";
 import type { Dao } from "../../../../committee/proposals/chain/dao.ts";
 import { createGovernorLog } from "../../../../committee/proposals/chain/governor-log.ts";
@@ -78,7 +78,7 @@ for (const kind of EVERY_KIND)
       const open = dao.history.proposals.at(-1)!;
       const simulate = createSimulator(silentLogger);
       const { snapshot, degraded } = await takeProposalSnapshot(open, dao, simulate);
-      const draft = await examineDraft(
+      const draft = await examineNewProposal(
         { actions: actionsOf(open)!, description: "A poll" },
         dao,
         { simulate },

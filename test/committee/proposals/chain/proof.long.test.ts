@@ -6,7 +6,7 @@ import { AbiCoder, Contract, ContractFactory, ZeroAddress, parseEther, resolveAd
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { accountOf } from "../../../../committee/proposals/effects/list.ts";
 import { AAVE_WITHDRAWAL } from "../../../../committee/proposals/effects/moves.ts";
-import { draftSnapshot } from "../../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../../committee/proposals/snapshot.ts";
 import { address, call } from "../aProposal.ts";
 import { sendChecked } from "../../../fixtures/adapters/deployCompoundV2.ts";
 import { VENUS_KINDS, toRatio } from "../../../fixtures/adapters/deployVenus.ts";
@@ -197,7 +197,7 @@ describe("Money that a watched Compound v3 market pays", () => {
 
   for (const [name, calldata] of Object.entries(CALLS))
     it(`is not proven: ${name} however small beside the treasury`, () => {
-      const snapshot = draftSnapshot({
+      const snapshot = snapshotNewProposal({
         dao: "DAO",
         actions: [{ target: pool, calldata }],
         treasury: [{ token, symbol: "WETH", decimals: 0, balance: "1000", valueUsd: 2_000_000 }],

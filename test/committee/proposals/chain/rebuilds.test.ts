@@ -4,7 +4,7 @@ import type { Result } from "ethers";
 import { network } from "hardhat";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { scoreDangers, scoreProposal } from "../../../../committee/proposals/score.ts";
-import { draftSnapshot } from "../../../../committee/proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../../../committee/proposals/snapshot.ts";
 import { deployComet } from "../../../fixtures/adapters/deployComet.ts";
 import { simulated } from "./aSimulatedMarket.ts";
 import type { Call } from "./aSimulatedMarket.ts";
@@ -45,8 +45,10 @@ describe("A rebuild of a Compound v3 market", () => {
     expect(does.join()).to.contain("from 1,000,000,000,000,000,000,000 units to 2,000,");
     expect(unchecked[0]).to.equal("Only the configurator of call 2 itself says that the DAO governs it.");
     expect(
-      scoreProposal({ ...snapshot, contracts: draftSnapshot({ dao: "", actions: [], contracts }).contracts })
-        .scoreBps,
+      scoreProposal({
+        ...snapshot,
+        contracts: snapshotNewProposal({ dao: "", actions: [], contracts }).contracts,
+      }).scoreBps,
     ).to.equal(0);
   });
 
@@ -106,7 +108,7 @@ describe("A rebuild of a Compound v3 market", () => {
   it("is no new code without a chain only by Compound's configurator, or by the one that built the running code", () => {
     const scoreOf = (builder: string, more = {}) =>
       scoreDangers(
-        draftSnapshot({
+        snapshotNewProposal({
           dao: "DAO",
           actions: [{ target: address(0xad), calldata: call(REBUILD, builder, address(0xc0)) }],
           ...more,

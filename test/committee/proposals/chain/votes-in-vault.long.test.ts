@@ -41,7 +41,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
       const shares = world.dao.percent(5) * SHARES_PER_ASSET;
 
       for (const [disguiseName, disguise] of Object.entries(DISGUISES)) {
-        const { review, why } = await world.reviewer.reviewDraft(
+        const { review, why } = await world.reviewer.reviewNewProposal(
           [...disguise(world), ...route(world, shares)],
           TEXT,
         );
@@ -50,9 +50,9 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
         expect(why.join(" "), disguiseName).to.contain("125 % of the quorum");
       }
 
-      expect((await world.reviewer.reviewDraft(route(world, shares / 100n), TEXT)).review.class).to.equal(
-        "Low",
-      );
+      expect(
+        (await world.reviewer.reviewNewProposal(route(world, shares / 100n), TEXT)).review.class,
+      ).to.equal("Low");
     });
 
   it("come to the same sum with tokens, however each half is handed over", async () => {
@@ -79,7 +79,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
 
     for (const [first, one] of halves.entries())
       for (const [later, other] of halves.slice(first + 1).entries()) {
-        const { why, does } = await reviewer.reviewDraft([one, other], TEXT);
+        const { why, does } = await reviewer.reviewNewProposal([one, other], TEXT);
 
         expect([...why, ...does].join(" "), `halves ${first} and ${first + 1 + later}`).to.contain(
           "which is 50 % of the quorum",
@@ -130,7 +130,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
 
     for (const [tokensName, tokens] of Object.entries(ofTokens))
       for (const [sharesName, action] of Object.entries(ofShares)) {
-        const { why, does } = await reviewer.reviewDraft([...tokens, action], TEXT);
+        const { why, does } = await reviewer.reviewNewProposal([...tokens, action], TEXT);
 
         expect([...why, ...does].join(" "), `tokens ${tokensName}, shares ${sharesName}`).to.contain(
           "which is 50 % of the quorum",
@@ -154,7 +154,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     ];
 
     for (const actions of grants) {
-      const { why, does } = await reviewer.reviewDraft(actions, TEXT);
+      const { why, does } = await reviewer.reviewNewProposal(actions, TEXT);
 
       expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
     }
@@ -168,7 +168,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
 
     const reward = act(source, "reward(address,address,uint256)", dao.token.target, thief, quarter);
     const allowance = act(dao.token, "approve(address,uint256)", thief, quarter);
-    const { why, does } = await reviewer.reviewDraft([reward, allowance], TEXT);
+    const { why, does } = await reviewer.reviewNewProposal([reward, allowance], TEXT);
 
     expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
   });
@@ -178,7 +178,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     await dao.token.connect(dao.whale).transfer(euro, dao.percent(20));
     const mint = act(euro, "mint(address,uint256)", thief, (await euro.totalSupply()) / 10n);
 
-    const { why, does } = await reviewer.reviewDraft([mint], TEXT);
+    const { why, does } = await reviewer.reviewNewProposal([mint], TEXT);
 
     expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
   });
@@ -187,10 +187,10 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     it(`may all stand behind a few shares if the vault does not answer ${getter}`, async () => {
       const { vault, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
       const payment = [act(vault, "transfer(address,uint256)", thief, SHARES_PER_ASSET)];
-      expect((await reviewer.reviewDraft(payment, TEXT)).review.class).to.equal("Low");
+      expect((await reviewer.reviewNewProposal(payment, TEXT)).review.class).to.equal("Low");
 
       await vault.refuse(vault.interface.getFunction(getter).selector);
-      const { review, why } = await reviewer.reviewDraft(payment, TEXT);
+      const { review, why } = await reviewer.reviewNewProposal(payment, TEXT);
 
       expect(review.class).to.equal("Strict");
       expect(why.join(" ")).to.contain("quorum");
@@ -203,7 +203,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
       act(dao.token, "transfer(address,uint256)", thief, dao.percent(2)),
     ];
 
-    const { why, does } = await reviewer.reviewDraft(actions, TEXT);
+    const { why, does } = await reviewer.reviewNewProposal(actions, TEXT);
 
     expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
   });
@@ -212,7 +212,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     const { dao, vault, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
     const withdrawal = act(vault, "withdraw(uint256,address,address)", dao.percent(5), treasury, treasury);
 
-    const { why, does } = await reviewer.reviewDraft([withdrawal], TEXT);
+    const { why, does } = await reviewer.reviewNewProposal([withdrawal], TEXT);
 
     expect([...why, ...does].join(" ")).to.not.contain("of the quorum");
   });

@@ -1,5 +1,5 @@
 // Proves that an incentive gate can switch and pay its rewards, once its owner has appointed it.
-import { DAY_S } from "../../../../../committee/proposal-drafts/funds.ts";
+import { DAY_S } from "../../../../../committee/proposing/funds.ts";
 import { callOf } from "../../../../planning/plan.ts";
 import type { Call, Plan } from "../../../../planning/plan.ts";
 import { moment } from "../../../../report/words.ts";

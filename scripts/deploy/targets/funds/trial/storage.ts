@@ -1,6 +1,6 @@
 // The storage that gives a simulation what the chain lacks today: tokens, or the end of a reward period.
 import { ZeroHash, concat, id as hashOfText, keccak256, toBeHex, zeroPadValue } from "ethers";
-import { distributorAbi } from "../../../../../committee/proposal-drafts/funds.ts";
+import { distributorAbi } from "../../../../../committee/proposing/funds.ts";
 import type { View } from "../../../../../committee/lib/calls.ts";
 import { tokenAbi } from "../../../../../committee/lib/token.ts";
 import type { Plan } from "../../../../planning/plan.ts";

@@ -3,17 +3,17 @@ import { z } from "zod";
 import { readJsonFile } from "../../lib/json-file.ts";
 import type { JsonFile } from "../../lib/json-file.ts";
 import { address } from "../../lib/schema.ts";
-import { readCall } from "./draft-call.ts";
-import type { DraftCall, Entry } from "./draft-call.ts";
-import { Faults, isObject } from "./draft-faults.ts";
-import type { Path } from "./draft-faults.ts";
-import { TARGET_KEYS, chainId } from "./draft-keys.ts";
+import { readCall } from "./call.ts";
+import type { FileCall, Entry } from "./call.ts";
+import { Faults, isObject } from "./faults.ts";
+import type { Path } from "./faults.ts";
+import { TARGET_KEYS, chainId } from "./keys.ts";
 import { ARGUMENT_KEYS, hasGovernorArguments, listArgumentCalls } from "./governor-arguments.ts";
-import type { Draft } from "../draft.ts";
+import type { NewProposal } from "../new-proposal.ts";
 import { chooseTransactions } from "./safe-page.ts";
 import { describeNumberedSteps, findStrayCalls } from "./stray-calls.ts";
 
-export interface DraftFile extends Draft {
+export interface ProposalFile extends NewProposal {
   readonly chainId: number | undefined;
   /** The type of proposal, where the file names one. */
   readonly type?: bigint;
@@ -45,7 +45,7 @@ const headerSchema = z.object({
 type Header = z.output<typeof headerSchema>;
 
 /** Where a file keeps its calls. */
-interface Layout extends Pick<DraftFile, "type"> {
+interface Layout extends Pick<ProposalFile, "type"> {
   readonly entries: readonly Entry[];
   /** Absent where the file is nothing but one call or a list of calls. */
   readonly list?: Path;
@@ -56,9 +56,9 @@ interface Layout extends Pick<DraftFile, "type"> {
 }
 
 /** Reads every call of a file, or throws one sentence that names the place of each fault. */
-export const readDraftFile = (file: string): DraftFile => parseDraftFile(readJsonFile(file));
+export const readProposalFile = (file: string): ProposalFile => parseProposalFile(readJsonFile(file));
 
-export function parseDraftFile(source: JsonFile): DraftFile {
+export function parseProposalFile(source: JsonFile): ProposalFile {
   const faults = new Faults();
   const { entries, list, rest, header, type, warnings: ofLayout = [] } = findCalls(source.json, [], faults);
 
@@ -173,7 +173,7 @@ const descriptionOf = ({ description, metadata, meta }: Header): string | null =
   (meta?.description ? `${meta.name ?? meta.title ?? ""}\n${meta.description}` : null);
 
 /** The refunds follow the file's own calls, so that those keep their numbers. */
-function describeRefunds(calls: readonly DraftCall[]): string[] {
+function describeRefunds(calls: readonly FileCall[]): string[] {
   const refunded = calls.flatMap(({ refunds }, i) => refunds.map(() => i + 1));
 
   return refunded.map(

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { GOVERNORS } from "../../../committee/proposals/chain/governors/table.ts";
-import { readDraftFile } from "../../../committee/proposal-drafts/file/draft-file.ts";
+import { readProposalFile } from "../../../committee/proposing/file/proposal-file.ts";
 import { reviewCalls } from "../../../scripts/proposals/reviewer.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
 
@@ -47,7 +47,7 @@ describe("readDraftFile", () => {
 
   function read(json: unknown) {
     writeFileSync(join(folder, "draft.json"), JSON.stringify(json));
-    return readDraftFile(join(folder, "draft.json"));
+    return readProposalFile(join(folder, "draft.json"));
   }
 
   const classOf = (json: unknown): string => reviewCalls(read(json)).review.class;
@@ -272,7 +272,7 @@ describe("readDraftFile", () => {
 
     it("is refused if it has no call", () => {
       for (const json of [null, 5, {}, [], { calls: [] }, { results: null }])
-        expect(() => read(json)).to.throw("is no draft");
+        expect(() => read(json)).to.throw("is no proposal file");
     });
   });
 

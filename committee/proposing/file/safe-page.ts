@@ -1,6 +1,6 @@
 import { trueOf } from "../../lib/words.ts";
-import type { Entry } from "./draft-call.ts";
-import { isObject } from "./draft-faults.ts";
+import type { Entry } from "./call.ts";
+import { isObject } from "./faults.ts";
 
 const fieldOf = ({ json }: Entry, key: string): unknown => (isObject(json) ? json[key] : undefined);
 

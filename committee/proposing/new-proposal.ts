@@ -10,7 +10,7 @@ import { calldataOf } from "../proposals/decode/calls.ts";
 import { PARAMETERS } from "../proposals/effects/parameters.ts";
 import type { ProposalAction } from "../proposals/snapshot.ts";
 
-export interface Draft {
+export interface NewProposal {
   /** Null where the file has no text. */
   readonly description: string | null;
   readonly actions: readonly ProposalAction[];
@@ -27,27 +27,30 @@ export interface Transaction {
   readonly data: Hex;
 }
 
-export const listCalls = ({ actions }: Draft): (Transaction & { readonly value: string })[] =>
+export const listCalls = ({ actions }: NewProposal): (Transaction & { readonly value: string })[] =>
   actions.map((action) => ({ to: action.target, data: calldataOf(action), value: String(action.value) }));
 
-/** The call that proposes the draft to the governor. */
-export async function encodeProposal(draft: Draft, { config: { governor }, at }: Dao): Promise<Transaction> {
+/** The call that proposes it to the governor. */
+export async function encodeProposal(
+  newProposal: NewProposal,
+  { config: { governor }, at }: Dao,
+): Promise<Transaction> {
   const kind = await recogniseGovernor(governor, askAt(at));
   if (kind === null)
     throw new ReviewError(
       `Breakwater does not know how ${governor} takes a proposal: check that it is a governor.`,
     );
 
-  const obstacles = await listObstacles(draft.actions, governor, askAt(at));
+  const obstacles = await listObstacles(newProposal.actions, governor, askAt(at));
   if (obstacles.length > 0)
     throw new ReviewError(`${obstacles.join(" ")} Split the proposal. Nothing was written or sent.`);
 
-  const calls = listCalls(draft);
+  const calls = listCalls(newProposal);
   const { data } = kind.propose(governor, {
     targets: calls.map(({ to }) => to),
     values: calls.map(({ value }) => BigInt(value)),
     calldatas: calls.map((call) => call.data),
-    description: draft.description ?? "",
+    description: newProposal.description ?? "",
     type: 0n,
   });
   return { to: governor, data };
@@ -59,7 +62,7 @@ export async function encodeProposal(draft: Draft, { config: { governor }, at }:
  */
 export async function assertOutcome(
   expected: readonly Expectation[],
-  { actions }: Draft,
+  { actions }: NewProposal,
   { config: { governor }, timelock, at }: Dao,
   mayBeUnchecked: boolean,
 ): Promise<void> {

@@ -13,7 +13,7 @@ export const isObject = (json: unknown): json is Readonly<Record<string, unknown
 /** Finding the line of a fault takes a walk through the file. */
 const MOST_FAULTS = 100;
 
-/** Collects everything that is wrong with a draft, so that one refusal lists it all. */
+/** Collects everything that is wrong with a proposal file, so that one refusal lists it all. */
 export class Faults {
   readonly #issues: z.core.$ZodIssue[] = [];
   readonly #unknownKeys = new Map<string, Path[]>();
@@ -45,7 +45,9 @@ export class Faults {
 
     const clauses = issues.slice(0, MOST_FAULTS).flatMap((issue) => faultsOf([issue], source));
     const more = issues.length > MOST_FAULTS ? [`${issues.length - MOST_FAULTS} more faults`] : [];
-    throw new ReviewError(printable(`${source.file} is no draft: ${[...clauses, ...more].join("; ")}.`));
+    throw new ReviewError(
+      printable(`${source.file} is no proposal file: ${[...clauses, ...more].join("; ")}.`),
+    );
   }
 }
 

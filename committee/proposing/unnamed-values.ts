@@ -1,4 +1,4 @@
-// Some setters take several values at once. Those that no line names must not be written as they were at drafting.
+// Some setters take several values at once. Those that no line names must not be written as they are today.
 import { ZeroHash, concat, getCreate2Address, keccak256 } from "ethers";
 import type { PinnedRpc } from "../chain/rpc.ts";
 import { readMany, readOptionalView } from "../chain/views.ts";

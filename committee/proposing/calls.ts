@@ -10,7 +10,7 @@ import { calldataOf } from "../proposals/decode/calls.ts";
 import { PARAMETERS } from "../proposals/effects/parameters.ts";
 import type { ProposalAction } from "../proposals/snapshot.ts";
 import { planConditions } from "./conditions.ts";
-import type { DraftFile } from "./file/draft-file.ts";
+import type { ProposalFile } from "./file/proposal-file.ts";
 import { planFundWish } from "./fund-calls.ts";
 import { findAsset, openPool, planPoolWishes } from "./pool-calls.ts";
 import type { ListedAsset } from "./pool-calls.ts";
@@ -34,7 +34,7 @@ interface Plan extends Calls {
 
 /** What a proposal has besides its changes of a pool, and what those need. */
 export interface Others extends Partial<Pick<Wishes, "funds" | "conditions">> {
-  readonly file?: DraftFile | undefined;
+  readonly file?: ProposalFile | undefined;
   /** Makes the calls. Lines about funds need it. */
   readonly executor?: Hex;
   readonly chainId?: number;

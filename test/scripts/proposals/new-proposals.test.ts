@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { AbiCoder, FunctionFragment, ZeroAddress, ZeroHash, id } from "ethers";
 import type { ParamType } from "ethers";
 import { isCarrier, knownFunctions } from "../../../committee/proposals/decode/functions.ts";
-import { readDraftFile } from "../../../committee/proposal-drafts/file/draft-file.ts";
+import { readProposalFile } from "../../../committee/proposing/file/proposal-file.ts";
 import { reviewCalls } from "../../../scripts/proposals/reviewer.ts";
 import { verdictOf } from "../../../scripts/proposals/text.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
@@ -35,14 +35,14 @@ describe("A draft", () => {
   });
   const read = (...transactions: object[]) => {
     writeFileSync(join(folder, "batch.json"), JSON.stringify({ chainId: null, transactions }));
-    return readDraftFile(join(folder, "batch.json"));
+    return readProposalFile(join(folder, "batch.json"));
   };
   const review = (...transactions: object[]) => reviewCalls(read(...transactions));
 
   it("may be one transaction of a Safe, which is not in a list", () => {
     const readOne = (transaction: object) => {
       writeFileSync(join(folder, "one.json"), JSON.stringify(transaction));
-      return readDraftFile(join(folder, "one.json"));
+      return readProposalFile(join(folder, "one.json"));
     };
     const handover = { ...raw("transferOwnership(address)", OTHER), value: 0, operation: 0 };
 
@@ -53,7 +53,7 @@ describe("A draft", () => {
     });
     expect(readOne({ ...handover, gasPrice: "0" }).warnings).to.deep.equal([]);
     expect(readOne({ ...handover, gasPrice: "9" }).warnings?.[0]).to.contain("refund");
-    expect(() => readOne({ ...handover, to: "0x12" })).to.throw(/is no draft: .*to/);
+    expect(() => readOne({ ...handover, to: "0x12" })).to.throw(/is no proposal file: .*to/);
   });
 
   describe("of Safe's Transaction Builder", () => {

@@ -9,7 +9,7 @@ import { askAt } from "../proposals/chain/governors/table.ts";
 
 type Place = Pick<CreatedProposal, "id" | "proposer" | "at">;
 
-/** What the nodes will read about a draft beside its calls, as far as it can be known before it is proposed. */
+/** What the nodes will read about a proposal beside its calls, as far as it can be known before it is proposed. */
 export interface Foreseen {
   readonly known: Partial<ProposalJson>;
   /** What may still change its class, a sentence each. */

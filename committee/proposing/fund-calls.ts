@@ -13,7 +13,7 @@ import { findPool } from "../pool/protocols.ts";
 import { readStake } from "../proposals/chain/links.ts";
 import { decodeActions } from "../proposals/decode/calls.ts";
 import { effectsOf } from "../proposals/effects/called.ts";
-import type { DraftFile } from "./file/draft-file.ts";
+import type { ProposalFile } from "./file/proposal-file.ts";
 import { DAY_S, formatTokens, readRewards, readToken } from "./funds.ts";
 import type { Token } from "./funds.ts";
 import type { FundWish } from "./wishes.ts";
@@ -139,7 +139,7 @@ async function refuseTokenOrPool(payee: Hex, place: string, at: PinnedRpc): Prom
 
 /** Neither a token nor a pool gives back what it is sent by a plain transfer. */
 export async function checkPayees(
-  { funds, file }: { readonly funds: readonly FundWish[]; readonly file?: DraftFile | undefined },
+  { funds, file }: { readonly funds: readonly FundWish[]; readonly file?: ProposalFile | undefined },
   at: PinnedRpc,
 ): Promise<void> {
   const typed = funds

@@ -5,10 +5,10 @@ import { lowerHex } from "../../lib/hex.ts";
 import { fragmentOf } from "../../proposals/decode/calls.ts";
 import { refundsOf } from "../../proposals/decode/refund.ts";
 import type { ProposalAction } from "../../proposals/snapshot.ts";
-import { isObject } from "./draft-faults.ts";
-import type { Faults, Path } from "./draft-faults.ts";
-import { DATA_KEYS, TARGET_KEYS, callSchema, isKnownKey, isOrdinaryTransaction } from "./draft-keys.ts";
-import type { Call } from "./draft-keys.ts";
+import { isObject } from "./faults.ts";
+import type { Faults, Path } from "./faults.ts";
+import { DATA_KEYS, TARGET_KEYS, callSchema, isKnownKey, isOrdinaryTransaction } from "./keys.ts";
+import type { Call } from "./keys.ts";
 import { builderValue } from "./safe-values.ts";
 import type { Warn } from "./safe-values.ts";
 
@@ -18,7 +18,7 @@ export interface Entry {
   readonly path: Path;
 }
 
-export interface DraftCall {
+export interface FileCall {
   readonly action: ProposalAction;
   /** What a Safe pays for the gas of this call, if anything. */
   readonly refunds: readonly ProposalAction[];
@@ -36,8 +36,8 @@ export interface Warnings {
 type Refuse = (message: string) => void;
 type Payload = Pick<ProposalAction, "signature" | "encoding"> & { readonly calldata: Hex };
 
-/** Reads one call of a draft. The result counts only if it added no fault. */
-export function readCall({ json, path }: Entry, faults: Faults, warn: Warnings): DraftCall | undefined {
+/** Reads one call of a proposal file. The result counts only if it added no fault. */
+export function readCall({ json, path }: Entry, faults: Faults, warn: Warnings): FileCall | undefined {
   const refuse: Refuse = (message) => {
     faults.add(path, message);
   };

@@ -1,8 +1,8 @@
 // A draft as the rules judge it on a chain: what `review` and `propose` print, and what the web app's form shows.
 import { ZeroHash } from "ethers";
-import type { Draft } from "../../proposal-drafts/draft.ts";
-import { foreseeVote } from "../../proposal-drafts/foresee.ts";
-import type { Foreseen } from "../../proposal-drafts/foresee.ts";
+import type { NewProposal } from "../../proposing/new-proposal.ts";
+import { foreseeVote } from "../../proposing/foresee.ts";
+import type { Foreseen } from "../../proposing/foresee.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { describeKnownShare, percent, usd } from "../../lib/words.ts";
 import type { Dao } from "../../proposals/chain/dao.ts";
@@ -18,14 +18,14 @@ import { accountOf } from "../../proposals/effects/list.ts";
 import { provePast } from "../../proposals/chain/past.ts";
 import { amountOf } from "../../proposals/effects/sentences.ts";
 import { EXAMPLE_BANDS, scoreDangers } from "../../proposals/score.ts";
-import { draftSnapshot } from "../../proposals/snapshot.ts";
+import { snapshotNewProposal } from "../../proposals/snapshot.ts";
 import type { ProposalSnapshot } from "../../proposals/snapshot.ts";
 import { sum } from "../../proposals/tally.ts";
 import { judge } from "../review.ts";
 import type { Review } from "../review.ts";
 import { readConditions, readGovernor, voteOf } from "../vote.ts";
 
-export interface DraftParties {
+export interface Parties {
   readonly proposer?: Hex | undefined;
   /** False where a Safe or another account makes the calls without a vote. */
   readonly isGovernor: boolean;
@@ -35,13 +35,13 @@ export interface DraftParties {
   readonly patienceMs?: number;
 }
 
-export const textOf = ({ description }: Draft) => ({
+export const textOf = ({ description }: NewProposal) => ({
   description,
   title: description === null ? "Draft" : titleOf(description),
 });
 
 export const warningsOf = (
-  { warnings = [] }: Draft,
+  { warnings = [] }: NewProposal,
   obstacles: readonly string[],
 ): Pick<Review, "warnings"> =>
   warnings.length + obstacles.length > 0 ? { warnings: [...warnings, ...obstacles] } : {};
@@ -89,22 +89,22 @@ function warnOfMissingEther(snapshot: ProposalSnapshot, { kind }: Dao): string[]
     : [];
 }
 
-const placeDraft = ({ block, config }: Dao, proposer = config.governor) => ({
+const placeNewProposal = ({ block, config }: Dao, proposer = config.governor) => ({
   id: 0n,
   proposer,
   at: { blockNumber: block.number + 1n, index: 0 },
 });
 
-export interface DraftFacts extends Foreseen {
+export interface NewProposalFacts extends Foreseen {
   readonly appointees: readonly Hex[];
 }
 
 /** All that a review needs of the DAO's votes and of its proposals that were not executed. */
-export async function readDraftFacts(
+export async function readNewProposalFacts(
   dao: Dao,
-  { proposer, isGovernor, patienceMs }: DraftParties,
-): Promise<DraftFacts> {
-  const { known, ...foreseen } = await foreseeVote(placeDraft(dao, proposer), dao, {
+  { proposer, isGovernor, patienceMs }: Parties,
+): Promise<NewProposalFacts> {
+  const { known, ...foreseen } = await foreseeVote(placeNewProposal(dao, proposer), dao, {
     isGovernor,
     hasProposer: proposer !== undefined,
     patienceMs,
@@ -118,53 +118,58 @@ export async function readDraftFacts(
   };
 }
 
-type DraftReview = Review & {
+type NewProposalReview = Review & {
   readonly reverts: boolean;
   readonly cautions: readonly string[];
   /** Set if it would be Low with a check of the values that it repeats. */
   readonly lacksOnlyGuards?: true;
 };
 
-export async function examineDraft(
-  draft: Draft,
+export async function examineNewProposal(
+  newProposal: NewProposal,
   dao: Dao,
   tools: Tools,
-  parties: DraftParties,
-  facts?: DraftFacts,
-): Promise<DraftReview> {
+  parties: Parties,
+  facts?: NewProposalFacts,
+): Promise<NewProposalReview> {
   const { proposer, isGovernor, hasOtherExecutor = false } = parties;
   const { block, at, config, chainId } = dao;
   const { governor } = config;
-  const place = placeDraft(dao, proposer);
-  const { known, notKnownYet, appointees, lacksLogs = false } = facts ?? (await readDraftFacts(dao, parties));
-  const actions = withinLimits(draft.actions);
+  const place = placeNewProposal(dao, proposer);
+  const {
+    known,
+    notKnownYet,
+    appointees,
+    lacksLogs = false,
+  } = facts ?? (await readNewProposalFacts(dao, parties));
+  const actions = withinLimits(newProposal.actions);
   const payload = await readPayload(actions, place, dao, tools);
 
   const hasFailed = tools.simulate.hasFailed({ governor, proposalId: place.id });
   const isForGovernor = isGovernor && !hasOtherExecutor;
   const isRehearsed = isForGovernor && actions !== null && !hasFailed;
   const execution = isRehearsed
-    ? await unlessUnanswered(foreseeExecution(actions, draft.description ?? "", dao))
+    ? await unlessUnanswered(foreseeExecution(actions, newProposal.description ?? "", dao))
     : null;
 
-  const snapshot = draftSnapshot({
+  const snapshot = snapshotNewProposal({
     dao: config.name,
     chainId,
     observedAt: Number(block.timestamp),
     ...known,
     treasury: dao.treasury && [...dao.treasury],
-    ...textOf(draft),
+    ...textOf(newProposal),
     ...payload,
     ...(execution && { execution }),
   });
   const obstacles = [
-    ...(isForGovernor ? await listObstacles(draft.actions, governor, askAt(at)) : []),
+    ...(isForGovernor ? await listObstacles(newProposal.actions, governor, askAt(at)) : []),
     ...(await listCarriedObstacles(actions ?? [], askAt(at))),
     ...(await warnOfReplacedTargets(actions ?? [], at, appointees)),
   ];
   const vote = {
     ...voteOf(snapshot, governor, ZeroHash as Hex),
-    ...warningsOf(draft, obstacles),
+    ...warningsOf(newProposal, obstacles),
     conditions: await readConditions(snapshot, at),
   };
   const { bands } = await readGovernor(governor, block, at, [dao.canceller ?? undefined]);
@@ -185,7 +190,7 @@ export async function examineDraft(
 
 /** The review of a proposal that is about to be made, with the names and the warnings that only its author knows of. */
 export function addOwnWords(
-  { cautions, ...review }: Omit<DraftReview, "reverts">,
+  { cautions, ...review }: Omit<NewProposalReview, "reverts">,
   names: Readonly<Record<string, string>>,
   more: readonly string[] = [],
 ): Review {

@@ -4,9 +4,9 @@ import { z } from "zod";
 import { address } from "../../lib/schema.ts";
 import { fragmentOf } from "../../proposals/decode/calls.ts";
 import { readSwitch } from "../typed-values.ts";
-import type { Entry } from "./draft-call.ts";
-import type { Faults } from "./draft-faults.ts";
-import { callSchema } from "./draft-keys.ts";
+import type { Entry } from "./call.ts";
+import type { Faults } from "./faults.ts";
+import { callSchema } from "./keys.ts";
 
 const listOf = <T extends z.ZodType>(item: T) => z.array(item, "must be a list with one entry for each call");
 

@@ -6,9 +6,9 @@ import { GOVERNORS } from "../../proposals/chain/governors/table.ts";
 import { calldataOf, decodeActions } from "../../proposals/decode/calls.ts";
 import { carriedBy } from "../../proposals/decode/carried.ts";
 import type { ProposalAction } from "../../proposals/snapshot.ts";
-import { isObject } from "./draft-faults.ts";
-import type { Path } from "./draft-faults.ts";
-import { DATA_KEYS, TARGET_KEYS } from "./draft-keys.ts";
+import { isObject } from "./faults.ts";
+import type { Path } from "./faults.ts";
+import { DATA_KEYS, TARGET_KEYS } from "./keys.ts";
 
 /** A selector and whole words, which no address, hash or signature is. */
 const isCalldata = (json: unknown): json is string =>
