@@ -270,8 +270,9 @@ describe("A member of the DAO in breakwater dev", function () {
     );
     await propose();
     await page.getByText("All calls").click();
-    await see(/Redeems 20,000 lendUSDC.*, and sends what they are worth to the treasury/);
-    await see("Deposits the approved 15,000 USDC in safeUSDC");
+    await see("Moves 20,000 USDC from lendUSDC to the treasury's balance.");
+    await see(/Lets safeUSDC take 15,000 USDC/);
+    await see("Moves 15,000 USDC from the treasury's balance to safeUSDC.");
     await pass("Move treasury funds");
 
     expect(await readFunds()).to.include({ normal: TREASURY_USDC - 20_000, refuge: 15_000 });

@@ -39,6 +39,8 @@ export interface Effect {
   readonly after?: bigint;
   readonly money?: Money;
   readonly move?: Move;
+  /** Of a move, which may take three calls: what this call does by itself. */
+  readonly byItself?: Effect;
   /** Set if `to` loses the right that the function otherwise gives. */
   readonly isRevoked?: true;
   /** Set if a later call of the proposal gives the same setting another value. */

@@ -296,7 +296,7 @@ const CARRIES = { carrier: "", scheduler: ", to be made after a further wait", b
 /** One call of a snapshot's account in a sentence, without what it carries. */
 export function describeCall(call: DecodedCall, snapshot: ProposalSnapshot): string {
   const own = accountOf(snapshot)?.byCall.get(call.path) ?? [];
-  const said = [...new Set(own.map((effect) => describeEffect(effect, snapshot)))];
+  const said = [...new Set(own.map((effect) => describeEffect(effect.byItself ?? effect, snapshot)))];
   const { inner, known, target } = call;
   if (inner.length > 0 && isCarrier(known?.kind))
     said.push(

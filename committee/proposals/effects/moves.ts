@@ -74,9 +74,10 @@ export function takeOutMoves(
 
   const told = effects.map((effect, place): Effect => {
     const move = found[place] ?? findSpending(effect);
-    return move === undefined
-      ? effect
-      : { kind: "move", call: effect.call, target: effect.target, to: null, move: join(move) };
+    if (move === undefined) return effect;
+
+    const own = { kind: "move", call: effect.call, target: effect.target, to: null, move } as const;
+    return { ...own, move: join(move), byItself: found[place] ? own : effect };
   });
   if (moves.length === 0 || simulation?.reverts !== null || accounts === null)
     return { effects: told, snapshot };
