@@ -78,6 +78,7 @@ const ENDS: readonly string[] = [
   "tripwire.cleared",
   "tripwire.sighted",
   "bound.ended",
+  "hold.ended",
   "restriction.ended",
   "check.recovered",
 ];

@@ -134,6 +134,21 @@ export const boundAbi = new Abi([
   "function terms() view returns ((address feed, address base, bool isPricedByRate, (uint96 start, uint40 since, uint16 growthBps) line, (address source, bytes4 selector, uint256 argument, uint8 decimals) rate, (address feed, bool isInCoins, uint32 maxAge, address sequencer) witness))",
 ]);
 
+export const holdsAbi = new Abi([
+  "event HoldEnded(bytes32 indexed marketId, address asset)",
+  "event HoldOrdered(bytes32 indexed marketId, address asset, bool isTooLow, uint40 until, uint256 memberBitmap)",
+  "event SwitchesHeld(uint256[] held)",
+  "function endHolds()",
+  "function heldMarkets() view returns (bytes32[])",
+  "function heldSwitches() view returns (uint256[])",
+  "function holdBudget() view returns (uint256)",
+  "function holdOf(bytes32 marketId) view returns ((address asset, bool isTooLow, uint40 until, uint64 nonce))",
+  "function nextHoldUntil() view returns (uint256)",
+  "function subjects() view returns (address[])",
+  "function submitHold((bytes32 marketId, uint8 action, uint64 nonce, uint64 validUntil, bytes32 committeeDigest, uint256[] kept) order, (uint8 member, bytes32 r, bytes32 vs)[] signatures)",
+  "function wouldStop(address asset, bool isTooLow) view returns (bool)",
+]);
+
 export const pauseAdapterAbi = new Abi([
   "function rungOf(address target, address asset) view returns (uint8)",
   "function supportedRungs(address target, address asset) view returns (uint8 rungs)",

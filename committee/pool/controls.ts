@@ -85,7 +85,23 @@ export interface SetSwitch {
   readonly isShared?: true;
 }
 
+/** One of the switches that a holding adapter sets. Without a subject it is the first bit of its kind. */
+export interface HoldSwitch {
+  readonly kind: number;
+  readonly subject?: Hex;
+  readonly isSet: boolean;
+}
+
+/** How the pool tells that such a switch was written. */
+export interface HoldSwitches {
+  readonly listEmitters: (pool: Hex, at: PinnedReader) => Promise<readonly Hex[]>;
+  /** By each event's signature. */
+  readonly events: Readonly<Record<string, (args: EventArguments) => readonly HoldSwitch[]>>;
+}
+
 export interface Controls {
+  /** Where the protocol has a holding adapter. */
+  readonly holdSwitches?: HoldSwitches;
   /** The contract that emits the events, if not the pool. */
   readonly findEmitter?: (pool: Hex, at: PinnedReader) => Promise<Hex>;
   /** By each event's signature. */

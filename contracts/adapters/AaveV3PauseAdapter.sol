@@ -58,7 +58,7 @@ contract AaveV3PauseAdapter is IPauseAdapter {
         lentIds = ids;
     }
 
-    function raise(address target, address asset, Rung rung) external override {
+    function raise(address target, address asset, Rung rung) public virtual override {
         // Check:
         if (msg.sender != guardian) revert OnlyGuardian(msg.sender, guardian);
         uint256 configuration = AaveReserve.configurationOf(provider, target, asset);
@@ -93,7 +93,7 @@ contract AaveV3PauseAdapter is IPauseAdapter {
 
     /// @dev A rung stands only with every lower one, else a breach of a lower one would find nothing to do. The eMode
     /// categories are walked only where the answer hangs on them: borrowing off, and LTV 0 in the reserve.
-    function rungOf(address target, address asset) external view override returns (Rung) {
+    function rungOf(address target, address asset) public view virtual override returns (Rung) {
         uint256 configuration = AaveReserve.configurationOf(provider, target, asset);
         // Another admin's pause is no freeze: the reserve would be open as soon as that pause is lifted.
         if (configuration.isFrozen()) return configuration.isPaused() ? Rung.Pause : Rung.Freeze;

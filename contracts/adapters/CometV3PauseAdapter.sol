@@ -52,7 +52,7 @@ contract CometV3PauseAdapter is GuardedPause {
         return Address.functionCall(address(comet), data);
     }
 
-    function rungOf(address target, address asset) public view override returns (Rung) {
+    function rungOf(address target, address asset) public view virtual override returns (Rung) {
         (bool canDeactivate, bool isDeactivated) = _readDeactivation(comet.infoOf(target, asset).offset);
         (bool withdrawing, bool transferring) = (!comet.isWithdrawPaused(), !comet.isTransferPaused());
         bool isClosed = !withdrawing && !transferring;
@@ -69,7 +69,7 @@ contract CometV3PauseAdapter is GuardedPause {
     }
 
     /// @dev What is set stays set.
-    function _raise(address target, address asset, Rung rung) internal override {
+    function _raise(address target, address asset, Rung rung) internal virtual override {
         if (rung == Rung.BorrowOff) return _stopBorrowers();
 
         uint8 index = comet.infoOf(target, asset).offset;

@@ -62,7 +62,10 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     }
 
     /// @inheritdoc IPauseAdapter
-    function rungOf(address target, address asset) public view override(GuardedPause, IPauseAdapter) returns (Rung) {
+    function rungOf(
+        address target,
+        address asset
+    ) public view virtual override(GuardedPause, IPauseAdapter) returns (Rung) {
         (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
         bool isFrozen = !comptroller.isOpenInAny(own, VenusAction.Mint) && !_isInUse(own);
         if (comptroller.isLending(isCorePool)) return isFrozen ? Rung.Freeze : Rung.None;
@@ -75,7 +78,7 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
         return Rung.Pause;
     }
 
-    function _raise(address target, address asset, Rung rung) internal override {
+    function _raise(address target, address asset, Rung rung) internal virtual override {
         (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
 
         if (rung >= Rung.Freeze) {
@@ -143,7 +146,7 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     }
 
     /// @dev Collateral in a market that its owner has left cannot be seized.
-    function _listExits() private pure returns (VenusAction[4] memory) {
+    function _listExits() internal pure returns (VenusAction[4] memory) {
         return [VenusAction.Redeem, VenusAction.Transfer, VenusAction.ExitMarket, VenusAction.Seize];
     }
 }

@@ -50,6 +50,8 @@ export interface LendingMarket<A extends Adapters = Adapters> {
   readonly lossFeed?: string;
   /** The protocol never writes bad debt off, so it gets no loss feed and no market of write-offs. */
   readonly writesNothingOff?: true;
+  /** Its pause adapter takes holds where the parameters have them. */
+  readonly canHold?: true;
   /** The gas that a guardian's policy takes beyond the usual, where that grows with the pool. */
   readonly rehearsalGas?: number;
   /** Of a vault: the decimals of what it lends. Its caps count in that token, and no steward moves its ratios. */

@@ -12,6 +12,7 @@ import {
   bps,
   deleveragerSchema,
   guardianSchema,
+  guardiansIn,
   reserveGuardianSchema,
   seconds,
   stewardProblems,
@@ -90,6 +91,8 @@ export const parametersSchema = z.strictObject({
   caps: z.record(z.string(), capsSchema).optional(),
   /** By reserve: the bound through which the pool reads its price. */
   bounds: z.record(z.string(), boundSchema).optional(),
+  /** Members may stop money from moving at a wrong price, for so long in any seven days. */
+  holds: z.strictObject({ hoursPerWeek: integer(2, 24, "hours") }).optional(),
   /** Of Aave: the reserves whose borrowing the guardian's two lower rungs stop, whichever market's score raises them. */
   lent: z.array(z.string()).min(1).optional(),
   /** Deploys the deleverager, with a policy for each of these scored reserves. */
@@ -207,6 +210,9 @@ export function* problemsIn(parameters: MarketParameters): Generator<string> {
       yield `deleverager.${symbol}.calmBps (${calmBps}) is not below alarmBps (${alarmBps}): lower it.`;
   }
   yield* listLedgerProblems(parameters, scoreNames);
+  const ceilings = guardiansIn(parameters).map(({ emergency }) => emergency?.ceiling);
+  if (parameters.holds && !ceilings.includes("freeze") && !ceilings.includes("pause"))
+    yield '"holds" needs a guardian whose emergency.ceiling is freeze or pause: raise one, or remove "holds".';
   yield* listBoundProblems(parameters.bounds);
   yield* listFundProblems(parameters, scoreNames);
   for (const symbol of parameters.lent ?? [])

@@ -79,6 +79,8 @@ export interface Market {
   readonly whyUnbounded?: string | null;
   /** Where a change is dear, a draft keeps only so many of the highest bands. Not for a pool with eModes. */
   readonly mostBands?: number;
+  /** Whether its pause adapter can take holds. */
+  readonly canHold?: boolean;
   /** The strictest rung. */
   readonly ceiling: "freeze" | "pause";
 }

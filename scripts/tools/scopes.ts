@@ -69,6 +69,14 @@ export const SCOPES: readonly Scope[] = [
     guarantees: /^B/,
   },
   {
+    name: "holds",
+    purpose: "stops money from moving at a wrong price on Aave",
+    contracts: "adapters/AaveV3Holding*",
+    deployedBy: "with `holds`",
+    tests: ["**/{PriceHolds,holds,deployHolds}"],
+    guarantees: /^L/,
+  },
+  {
     name: "deleverager",
     purpose: "repays a part of loans on Aave",
     contracts: "Deleverager",

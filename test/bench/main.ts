@@ -16,6 +16,7 @@ const PARTS = [
   "fork",
   "governance",
   "growth",
+  "holds",
   "hooks",
   "idle",
   "incidents",

@@ -8,6 +8,7 @@ import { measureEndpoints } from "./endpoints.ts";
 import { measureFastFall } from "./fast-fall/measure.ts";
 import { measureFork } from "./fork.ts";
 import { measureGovernanceGas } from "./governance.ts";
+import { measureHolds } from "./holds.ts";
 import { measureHookGas } from "./hooks.ts";
 import { measureIdleRequests } from "./idle.ts";
 import { measureIncidents } from "./incidents/measure.ts";
@@ -50,6 +51,7 @@ const partsFor = ({ markdown, book, books, incident, data = "", rounds, beside, 
   fork: measureFork,
   governance: measureGovernanceGas,
   growth: () => measureGrowth(rounds),
+  holds: measureHolds,
   hooks: measureHookGas,
   idle: measureIdleRequests,
   incidents: () => measureIncidents(incident),

@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { RUNG } from "../fixtures/deployHooks.ts";
-import { succeeds } from "./row.ts";
-import type { Account, UserCall } from "./row.ts";
+import { LEAST_USD, exhaust } from "./row.ts";
 import { PROMISES, describeRows } from "./suite.ts";
 import type { GuardedPool } from "./suite.ts";
 
@@ -17,20 +16,6 @@ const HOLDERS: readonly Holder[] = [
   { mispricedUsd: 100_000, soundUsd: 0, debtUsd: 60_000 },
   { mispricedUsd: 40_000, soundUsd: 60_000, debtUsd: 60_000 },
 ];
-
-/** Compound v3 lends no less. */
-const LEAST_USD = 100;
-
-/** Takes all that one call gives, in halving amounts. */
-async function exhaust(call: UserCall, account: Account): Promise<number> {
-  if (!(await succeeds(call(account, LEAST_USD)))) return 0;
-
-  let takenUsd = LEAST_USD;
-  for (let usd = LEAST_USD * 2 ** 11; usd >= LEAST_USD; usd /= 2)
-    if (await succeeds(call(account, usd))) takenUsd += usd;
-
-  return takenUsd;
-}
 
 /** The most that a holder takes beyond what it owns, whichever of the pool's calls it begins with. */
 async function measureLoss(

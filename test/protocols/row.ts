@@ -22,6 +22,8 @@ export interface Collateral {
   readonly borrow: UserCall;
   readonly repay: UserCall;
   readonly liquidate: (borrower: Account) => Promise<unknown>;
+  /** Where the pool lends the collateral itself. */
+  readonly borrowItself?: UserCall;
   /** The pool's other calls that free this collateral or borrow against it. */
   readonly otherExits: readonly UserCall[];
   /** What the owner writes for each word in capitals in a call that lifts a freeze: one call for each value. A function gives its value when the call is made. */
@@ -45,6 +47,8 @@ export interface Pool {
   readonly prepareOtherAttack?: (account: Account) => Promise<() => Promise<number>>;
   /** Where anybody can lend beside the pool: lets the account borrow its own money back, and gives what the pool has lost. */
   readonly spreadBadDebt?: (account: Account) => Promise<number>;
+  /** Where the adapter holds: as the owner, sets or opens a switch that every hold on the first collateral for a high price sets. */
+  readonly setHeldSwitch?: (isSet: boolean) => Promise<unknown>;
   /** The contracts that the owner calls. */
   readonly governed: readonly Pick<BaseContract, "target" | "interface">[];
   /** Gives a timelock the owner's powers. Null where the pool has a timelock of its own. */
@@ -80,3 +84,17 @@ export const succeeds = (call: Promise<unknown>): Promise<boolean> =>
     () => true,
     () => false,
   );
+
+/** Compound v3 lends no less. */
+export const LEAST_USD = 100;
+
+/** Takes all that one call gives, in halving amounts. */
+export async function exhaust(call: UserCall, account: Account): Promise<number> {
+  if (!(await succeeds(call(account, LEAST_USD)))) return 0;
+
+  let takenUsd = LEAST_USD;
+  for (let usd = LEAST_USD * 2 ** 11; usd >= LEAST_USD; usd /= 2)
+    if (await succeeds(call(account, usd))) takenUsd += usd;
+
+  return takenUsd;
+}

@@ -2,11 +2,13 @@
 import { ZeroAddress, resolveAddress, zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import type { Market } from "../../committee/chain/roster.ts";
+import type { HoldOrder } from "../../committee/jobs/tripwires/holds/order.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { PROTOCOLS, PROTOCOL_NAMES } from "../../committee/pool/protocols.ts";
 import { simpleLender } from "../../docs/protocols/simple-lender/protocol.ts";
 import type { Promises } from "../../scripts/tools/docs/protocols.ts";
 import { VENUS_NETWORK } from "../fixtures/adapters/deployVenus.ts";
+import { aSignedHold } from "../fixtures/aHoldOrder.ts";
 import { anOrder, signedBy } from "../fixtures/anOrder.ts";
 import { QUORUM } from "../fixtures/deployEmergency.ts";
 import { RUNG, UNUSED_RUNG, aGuardianPolicy } from "../fixtures/deployHooks.ts";
@@ -102,7 +104,27 @@ async function guard(row: Row) {
     await guardian.emergencyRaise(signed, await signedBy(signing, signed, QUORUM));
   }
 
-  const contracts = { oracle, committee, steward, guardian, multicall, pauseAdapter, collateralAdapter };
+  const holds = await ethers.getContractAt("IPriceHolds", pauseAdapter);
+
+  /** A quorum gives an order about the hold on the first or the second collateral. */
+  async function orderHold(action: HoldOrder["action"], place = 0, kept: readonly bigint[] = []) {
+    return holds.submitHold(
+      ...(await aSignedHold(signing, holds, { marketId: markets[place]!.id, action, kept })),
+    );
+  }
+
+  const contracts = {
+    holds,
+    orderHold,
+    signing,
+    oracle,
+    committee,
+    steward,
+    guardian,
+    multicall,
+    pauseAdapter,
+    collateralAdapter,
+  };
   const start = await networkHelpers.takeSnapshot();
 
   return { connection, pool, ...contracts, markets, rungs, readRung, order, reset: () => start.restore() };

@@ -9,6 +9,8 @@ import type { Alerts, Answered } from "./alerts.ts";
 import { Freezer } from "./freezer.ts";
 import type { Findings } from "./freezer.ts";
 import { Freezes } from "./freezes.ts";
+import { HoldBook } from "./holds/book.ts";
+import { Holder } from "./holds/holder.ts";
 import { guardianOf } from "./plans.ts";
 import { RULE_NAMES } from "./rules.ts";
 import { SignatureBook } from "./signatures.ts";
@@ -33,30 +35,44 @@ interface PoolOrders {
   readonly freezers: Map<Hex, Freezer>;
 }
 
-/** The part of the tripwires that needs a seat: with the other members, it has an asset frozen where a rule says `act`. */
+/** The part of the tripwires that needs a seat: with the other members, it has an asset frozen and held where a rule says `act`. */
 export class Actor {
   readonly #deps: NodeDeps;
   readonly #parts: ActorParts;
   readonly #pools = new Map<Hex, PoolOrders>();
   readonly #freezes: Freezes;
   readonly #book: SignatureBook;
+  readonly #holdBook: HoldBook;
+  readonly #holders = new Map<Hex, Holder>();
 
   constructor(deps: NodeDeps, channels: Channels, parts: ActorParts) {
     this.#deps = deps;
     this.#parts = parts;
     this.#freezes = new Freezes(deps.config.chain.oracle, deps.rpc, parts.store);
+
+    const isListed = (marketId: Hex): boolean => this.markets.some((market) => market.id === marketId);
+    const onRefused = (): void => {
+      deps.metrics.count("breakwater_refusals_total", { reason: "tripwire-malformed" });
+    };
     this.#book = new SignatureBook({
       member: deps.config.member,
       channel: channels.channel(TRIPWIRES_SUBJECT),
-      isListed: (marketId) => this.markets.some((market) => market.id === marketId),
+      isListed,
       onHeard: () => {
         for (const orders of this.#pools.values()) this.#order(orders);
       },
-      onRefused: () => {
-        deps.metrics.count("breakwater_refusals_total", { reason: "tripwire-malformed" });
-      },
+      onRefused,
     });
     void this.#book.start();
+
+    this.#holdBook = new HoldBook(channels, {
+      member: deps.config.member,
+      isListed,
+      onHeard: () => {
+        for (const holder of this.#holders.values()) holder.hear();
+      },
+      onRefused,
+    });
   }
 
   get markets(): readonly Market[] {
@@ -95,11 +111,13 @@ export class Actor {
 
     this.#pools.set(pool, orders);
     this.#order(orders);
+    this.#hold(watcher, findings, head);
   }
 
   /** The pool cannot be read, so nothing is known to trip. */
   forget(pool: Hex): void {
     this.#freezes.interrupt(pool);
+    this.#holders.get(pool)?.forget();
 
     const orders = this.#pools.get(pool);
     if (orders !== undefined) orders.due = new Map();
@@ -107,6 +125,8 @@ export class Actor {
 
   async close(): Promise<void> {
     await this.#book.close();
+    await this.#holdBook.close();
+    for (const holder of this.#holders.values()) await holder.idle();
     for (const { freezers } of this.#pools.values())
       for (const freezer of freezers.values()) await freezer.idle();
   }
@@ -119,6 +139,28 @@ export class Actor {
     for (const asset of due.keys())
       if (!freezers.has(asset)) freezers.set(asset, this.#openFreezer(asset, guardian));
     for (const [asset, freezer] of freezers) freezer.see(due.get(asset), head, roster);
+  }
+
+  #hold(watcher: Watcher, findings: readonly Answered[], head: Block): void {
+    const { config, contexts } = this.#deps;
+    const { alerts, turnMs, signal } = this.#parts;
+    const { pool } = watcher.plan;
+    const guardian = guardianOf(config);
+    const roster = contexts.current?.roster;
+    if (guardian === undefined || roster === undefined) return;
+
+    const own = {
+      signal,
+      turnMs,
+      guardian,
+      member: config.member,
+      book: this.#holdBook,
+      outbox: alerts.outbox,
+    };
+    const holder = this.#holders.get(pool) ?? new Holder({ ...this.#deps, ...own });
+    this.#holders.set(pool, holder);
+
+    holder.see({ watcher, findings, head, roster, isGapOpen: (asset) => alerts.isGapOpen(pool, asset) });
   }
 
   #openFreezer(asset: Hex, guardian: Hex): Freezer {

@@ -93,6 +93,11 @@ export class Alerts {
     return this.#endedCount - this.#ended.length;
   }
 
+  /** Whether a gap has tripped, and no source as good has seen it close. */
+  isGapOpen(pool: Hex, asset: Hex): boolean {
+    return this.#gaps.isOpen({ pool, asset });
+  }
+
   /** After `see`, with the same findings: keeps a price in doubt until a working source agrees with the pool again. */
   followGaps(watcher: Watcher, findings: readonly Finding[]): void {
     const tripping = findings.flatMap((finding) => {

@@ -1,4 +1,5 @@
-import { EventFragment, Interface } from "ethers";
+import { EventFragment } from "ethers";
+import type { Interface } from "ethers";
 import type { LogQuery, RawLog } from "../../chain/logs.ts";
 import {
   cancellationAbi,
@@ -10,10 +11,12 @@ import {
   governorAbi,
   guardianAbi,
   guardianPolicyAbi,
+  holdsAbi,
   rebalancerAbi,
   stewardAbi,
   stewardPolicyAbi,
 } from "../../lib/abi.ts";
+import { findEvent } from "../../lib/find-event.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { EventArguments, ReadChanges } from "../../pool/controls.ts";
@@ -44,7 +47,7 @@ export interface DecodedEvent extends Pick<KnownEvent, "readChanges"> {
 }
 
 /** These only repeat a change that the pool's own events tell. */
-const ECHOES: ReadonlySet<string> = new Set(["OutsideValueAdopted", "OutsideCapSeen"]);
+const ECHOES: ReadonlySet<string> = new Set(["OutsideValueAdopted", "OutsideCapSeen", "SwitchesHeld"]);
 
 const toKnown = (fragment: EventFragment, readChanges?: ReadChanges): KnownEvent => ({
   fragment,
@@ -61,6 +64,7 @@ const listEvents = (...abis: readonly Interface[]): KnownEvent[] =>
 const EVENTS: Readonly<Record<string, readonly KnownEvent[]>> = {
   steward: listEvents(stewardAbi, stewardPolicyAbi),
   guardian: listEvents(guardianAbi, guardianPolicyAbi),
+  holds: listEvents(holdsAbi),
   caps: listEvents(capsAbi, capsPolicyAbi),
   deleverager: listEvents(deleveragerAbi, deleveragerPolicyAbi),
   canceller: listEvents(cancellationAbi),
@@ -76,8 +80,6 @@ const EVENTS: Readonly<Record<string, readonly KnownEvent[]>> = {
     ]),
   ),
 };
-
-const decoder = new Interface([]);
 
 const listKnown = (source: Sources[Hex]): readonly KnownEvent[] =>
   EVENTS[source.role === "pool" ? source.protocol : source.role] ?? [];
@@ -111,27 +113,14 @@ export function decodeEvent(log: ChainLog, sources: Sources): DecodedEvent | nul
 export const decodeLossEvent = (log: ChainLog, protocol: ProtocolName): LossEvent | null =>
   decode(log, LOSS_EVENTS.get(protocol) ?? []);
 
-/** Forks index different arguments of one event, so the number of topics must fit too. */
 function decode(log: ChainLog, events: readonly KnownEvent[]): Omit<DecodedEvent, "log" | "source"> | null {
-  const known = events.find(
-    ({ topic, fragment }) =>
-      topic === log.topics[0] &&
-      fragment.inputs.filter(({ indexed }) => indexed).length === log.topics.length - 1,
-  );
-  if (known === undefined) return null;
-
-  const { fragment, readChanges } = known;
-  const values: readonly unknown[] = decoder.decodeEventLog(fragment, log.data, log.topics);
-  const named = fragment.inputs.flatMap(({ name, type }, place) =>
-    name === ""
-      ? []
-      : [[name, type === "address" ? lowerHex(values[place] as string) : values[place]] as const],
-  );
+  const event = findEvent(log, events);
+  if (event === null) return null;
 
   return {
     address: lowerHex(log.address),
-    name: fragment.name,
-    args: Object.fromEntries(named),
-    readChanges,
+    name: event.fragment.name,
+    args: event.args,
+    readChanges: event.readChanges,
   };
 }

@@ -5,6 +5,7 @@ import type { Market } from "../../chain/roster.ts";
 import { readOptionalView, readView } from "../../chain/views.ts";
 import type { GovernorConfig, PoolConfig } from "../../config.ts";
 import type { FundContracts } from "../../jobs/hooks/funds/call-funds.ts";
+import { findHoldingMarkets } from "../../jobs/tripwires/holds/state.ts";
 import { deleveragerAbi, successorAbi } from "../../lib/abi.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { RISK_NAMES } from "../../lib/words.ts";
@@ -39,7 +40,9 @@ export interface PoolSource {
 }
 
 /** By the address that emits the events. */
-export type Sources = Readonly<Record<Hex, PoolSource | { readonly role: Role }>>;
+export type Sources = Readonly<
+  Record<Hex, PoolSource | { readonly role: "holds"; readonly pool: Hex } | { readonly role: Role }>
+>;
 
 export const listPoolSources = (sources: Sources): PoolSource[] =>
   Object.values(sources).filter((source) => source.role === "pool");
@@ -89,12 +92,21 @@ export async function findSources(
     };
   };
 
+  const guardian = hooks?.guardian ?? chain.guardian;
+  const addHolds = async (): Promise<void> => {
+    const ids = markets.map(({ id }) => id);
+
+    for (const { adapter, pool } of guardian ? await findHoldingMarkets(guardian, ids, at) : [])
+      sources[adapter] = { role: "holds", pool };
+  };
+
   const pools = new Set([...config.pools.map(({ pool }) => pool), ...markets.map(({ target }) => target)]);
   if (deleverager !== undefined) pools.add(await readView(deleveragerAbi.at(deleverager.address).pool(), at));
 
   await Promise.all([
     addWithPredecessors("steward", hooks?.steward),
-    addWithPredecessors("guardian", hooks?.guardian ?? chain.guardian),
+    addWithPredecessors("guardian", guardian),
+    addHolds(),
     addWithPredecessors("caps", hooks?.caps),
     addWithPredecessors("deleverager", deleverager?.address),
     ...[...pools].map(addPool),

@@ -6,6 +6,7 @@ import { nameProposal } from "./entry.ts";
 import type { Author, EntryPart, EntryDeps } from "./entry.ts";
 import type { ChainLog, DecodedEvent } from "./events.ts";
 import { describeRewards, describeTreasury } from "./fund-entries.ts";
+import { describeHoldEvent } from "./hold-entries.ts";
 import { describeHookEvent } from "./hook-entries.ts";
 import { describeLoanEvent } from "./loan-entries.ts";
 import { describePoolChanges, listValues } from "./pool-entries.ts";
@@ -76,8 +77,10 @@ async function describeEvent(
   author: Author,
   deps: EntryDeps,
 ): Promise<EntryPart | null> {
-  const { role } = event.source;
+  const { source } = event;
+  const { role } = source;
 
+  if (role === "holds") return describeHoldEvent(event, source.pool, deps);
   if (role === "pool" || role === "governor") return null;
   if (role === "canceller") return describeCancellation(event, deps);
   if (role === "gate") return describeRewards(event, author, deps);

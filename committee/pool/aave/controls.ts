@@ -35,6 +35,14 @@ const toOther =
 
 export const aaveControls: Controls = {
   findEmitter: findConfigurator,
+  holdSwitches: {
+    listEmitters: async (pool, at) => [await findConfigurator(pool, at)],
+    events: {
+      "ReservePaused(address indexed asset, bool flag)": ({ asset, flag }) => [
+        { kind: 0, subject: asset as Hex, isSet: flag === true },
+      ],
+    },
+  },
   events: {
     "ReservePaused(address indexed asset, bool flag)": toSwitch("paused"),
     "ReserveFrozen(address indexed asset, bool flag)": toSwitch("frozen"),

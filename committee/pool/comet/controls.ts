@@ -48,6 +48,14 @@ export const describeUnpausing = (pool: string): string =>
   `pause(false, false, false, false, false) on the market ${pool}`;
 
 export const cometControls: Controls = {
+  holdSwitches: {
+    listEmitters: (pool) => Promise.resolve([pool]),
+    events: {
+      "PauseAction(bool, bool, bool, bool absorb, bool buy)": ({ absorb, buy }) =>
+        [absorb, buy].map((flag, kind) => ({ kind, isSet: flag === true })),
+    },
+  },
+
   events: {
     ...FINE_PAUSE_EVENTS,
     "PauseAction(bool supply, bool transfer, bool withdraw, bool absorb, bool)": (

@@ -6,7 +6,7 @@ import type { Call, View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { percent } from "../../lib/words.ts";
 import { matchCalls } from "../controls.ts";
-import type { Controls, ReadChanges, SetSwitch, Switch } from "../controls.ts";
+import type { Controls, EventArguments, HoldSwitch, ReadChanges, SetSwitch, Switch } from "../controls.ts";
 import { comptrollerAbi, marketAbi, venusAbi } from "./abi.ts";
 import { groupByAsset, readComptroller, unitOf } from "./markets.ts";
 import type { Comptroller, Market } from "./markets.ts";
@@ -89,7 +89,22 @@ const toCap =
     return [{ asset: market.asset, setting, tokens: isNone ? Infinity : Number(cap) / unitOf(market) }];
   };
 
+/** No hold stops deposits, so Venus's adapter keeps VAI's mint cap under their number. */
+const readHoldSwitch = ({ market, action, flag }: EventArguments): HoldSwitch[] =>
+  action === 0n ? [] : [{ kind: Number(action), subject: market as Hex, isSet: flag === true }];
+
 export const compoundV2Controls: Controls = {
+  holdSwitches: {
+    listEmitters: async (pool, at) => [
+      pool,
+      (await readOptionalView(venusAbi.at(pool).vaiController(), at)) ?? pool,
+    ],
+    events: {
+      "ActionPausedMarket(address market, uint8 action, bool flag)": readHoldSwitch,
+      "ActionPausedMarket(address indexed market, uint8 indexed action, bool flag)": readHoldSwitch,
+      "NewVAIMintCap(uint256, uint256 cap)": ({ cap }) => [{ kind: 0, isSet: cap === 0n }],
+    },
+  },
   events: {
     "ActionPaused(string action, bool flag)": readPause,
     "ActionPaused(address market, string action, bool flag)": readPause,

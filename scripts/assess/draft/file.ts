@@ -39,10 +39,11 @@ export interface Decided {
   readonly caps: Readonly<Record<string, CapsParameters>> | null;
 }
 
-const { models, oracle, timelock } = parametersSchema.shape;
+const { holds, models, oracle, timelock } = parametersSchema.shape;
 
 /** What no market says is as in the example for Ethereum. */
 const exampleSchema = z.object({
+  holds,
   models,
   bonds: bondsSchema,
   oracle,
@@ -128,6 +129,7 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
       const levels = one === main && one.scores ? draftedRungLevelsOf(one.scores) : undefined;
       return isIn(one) && { market: followed, ...guardian(levels) };
     }),
+    ...(market.canHold && choices.some(isIn) && { holds: example.holds }),
     ...(lent.length > 0 && { lent }),
     ...(market.hasDeleverager && {
       deleverager: section(({ scores }) => scores !== undefined && triggerRangeOf(scores)),

@@ -54,7 +54,9 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
   const createAdapters = (plan: Plan, { steward, guardian }: Pick<CoreContracts, "steward" | "guardian">) => {
     const collateralAdapter = plan.create("AaveV3CollateralAdapter", [provider, steward]);
     const lent = (parameters.lent ?? []).map((symbol) => tokens[symbol]).sort();
-    const pauseAdapter = plan.create(PAUSER, [provider, guardian, lent]);
+    const pauseAdapter = parameters.holds
+      ? plan.create("AaveV3HoldingAdapter", [provider, guardian, lent, parameters.holds.hoursPerWeek])
+      : plan.create(PAUSER, [provider, guardian, lent]);
     const adapters = { collateral: addressOf(collateralAdapter), pause: addressOf(pauseAdapter) };
     return { collateralAdapter, pauseAdapter, grants: grantSteps(acl, admin, adapters, parameters) };
   };
@@ -69,6 +71,7 @@ export const onAave = async (reader: Plan, input: Input, deployer: string) => {
     pools: [addressOf(pool), ...otherPools],
     addressesProvider: addressOf(provider),
     keepsWholeTokens: true,
+    canHold: true,
     // Another list of lent assets takes another adapter.
     revise: ({ [PAUSER]: pauser }) => {
       const hasLent = parameters.lent !== undefined || (pauser?.constructorArguments.length ?? 0) > TWO_WORDS;

@@ -111,6 +111,7 @@ export const readAaveMarket: ReadMarket = async (pool, _, at) => {
     hasDeleverager: true,
     caps: AAVE_CAPS,
     whyUnbounded: rights.includes(true) ? null : "the pool's admin may not set price sources",
+    canHold: true,
     ceiling: "pause",
   };
 };

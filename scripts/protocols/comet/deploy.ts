@@ -145,6 +145,7 @@ export async function onComet(
     lossFeed: "CometLossFeed",
     reader: "comet",
     keepsWholeTokens: true,
+    canHold: true,
     revise: (recorded) => revise(market, recorded),
     createAdapters: (plan, masters) => createAdapters(plan, market, masters, obeys),
     openPriceSources: () => Promise.resolve(describePriceSources(market)),
@@ -199,7 +200,10 @@ function createAdapters(
   const { market: comet, configurator, proxyAdmin, pauseGuardian } = market.addresses;
   const [writes, pauses] = usesOf(market.reviewed);
   const collateralAdapter = plan.create(WRITER, [comet, configurator, proxyAdmin, steward]);
-  const pauseAdapter = plan.create(PAUSER, [comet, guardian, pauseGuardian]);
+  const { holds } = market.reviewed.parameters;
+  const pauseAdapter = holds
+    ? plan.create("CometV3HoldingAdapter", [comet, guardian, pauseGuardian, holds.hoursPerWeek])
+    : plan.create(PAUSER, [comet, guardian, pauseGuardian]);
   const replaces = obeys === addressOf(guardian);
   const grants = [
     ...(writes ? admissionSteps(plan, market, addressOf(collateralAdapter)) : []),

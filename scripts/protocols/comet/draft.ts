@@ -65,6 +65,7 @@ export const readCometMarket: ReadMarket = async (pool, found, at, chain, named)
     whyUnbounded: null,
     // Every change rebuilds the market, and the lower bands make three in four of them.
     mostBands: 2,
+    canHold: true,
     ceiling: "pause",
   };
 };

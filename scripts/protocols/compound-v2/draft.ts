@@ -89,6 +89,7 @@ export const readCompoundV2Market: ReadMarket = async (pool, found, at, chain) =
     }),
     caps: { sides, limits: [...limits, ...further] },
     canStopBorrowing: true,
+    canHold: venus !== null,
     ceiling: "pause",
   };
 };

@@ -63,6 +63,7 @@ export async function onVenus(
     pools: [addresses.comptroller],
     reader: "venus",
     writesNothingOff: true,
+    canHold: true,
     rehearsalGas: REHEARSAL_GAS_PER_MARKET * pool.markets.length,
     // These adapters know their markets for good.
     revise: ({ VenusCollateralAdapter: ofSteward, VenusCapAdapter: ofCaps }) =>
@@ -167,12 +168,11 @@ function createAdapters(
   pool: VenusPool,
   masters: Pick<CoreContracts, "steward" | "guardian">,
 ): Adapters {
-  const { steward } = pool.reviewed.parameters;
-  const pauseAdapter = plan.create("VenusPauseAdapter", [
-    pool.addresses.comptroller,
-    pool.kind === "core",
-    masters.guardian,
-  ]);
+  const { steward, holds } = pool.reviewed.parameters;
+  const ofPauses = [pool.addresses.comptroller, pool.kind === "core", masters.guardian];
+  const pauseAdapter = holds
+    ? plan.create("VenusHoldingAdapter", [...ofPauses, holds.hoursPerWeek])
+    : plan.create("VenusPauseAdapter", ofPauses);
   const collateralAdapter =
     Object.keys(steward).length === 0
       ? plan.at("ICollateralAdapter", ZeroAddress)

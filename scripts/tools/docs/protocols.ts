@@ -19,6 +19,9 @@ export interface Promises {
   readonly otherLeak?: Leak;
   /** What the pool loses through the loans of honest borrowers, to somebody who has no loan. */
   readonly sharedLoss?: Leak;
+  /** What a wrong price still costs under the freeze, and under a hold where there is one. Null where the case cannot arise. */
+  readonly hold: Readonly<Partial<Record<"stops" | "whyNone", string>>> &
+    Readonly<Record<"overpricedUsd" | "liquidatedUsd" | "cheapDebtUsd", number | null>>;
   /** By rung, what honest users can no longer do. */
   readonly refused: Readonly<Record<string, readonly string[]>>;
 }

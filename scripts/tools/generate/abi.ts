@@ -41,6 +41,11 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
     "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
   ],
   ["boundAbi", "IPriceBound", "boundedFeed status terms"],
+  [
+    "holdsAbi",
+    "IPriceHolds",
+    "HoldEnded HoldOrdered SwitchesHeld endHolds heldMarkets heldSwitches holdBudget holdOf nextHoldUntil subjects submitHold wouldStop",
+  ],
   ["pauseAdapterAbi", "IPauseAdapter", "rungOf supportedRungs"],
   ["lendingPauseAbi", "AaveV3PauseAdapter", "lentIds"],
   [

@@ -13,7 +13,7 @@ const GOVERNANCE =
   "RiskGatedGovernor|RiskCanceller|SeatCanceller|GuardianSeat|ProposalOracle|ScoreCondition|TermsCondition";
 const OTHER_PROTOCOLS = "Comet.*|CompoundV2.*|Venus.*|.*Morpho.*";
 const UNUSED_HOOKS =
-  "PriceBound|TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer|AaveIncentiveGate|StakingRewardsGate";
+  "PriceBound|AaveV3HoldingAdapter|TrailingCaps|AaveV3CapAdapter|TreasuryRebalancer|AaveIncentiveGate|StakingRewardsGate";
 
 /**
  * The deployment's code names every contract that it can deploy. These are the ones that a program never asks it for. CI

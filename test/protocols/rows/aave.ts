@@ -1,4 +1,5 @@
 import type { AaveMarket } from "../../../scripts/deploy/aave-market.ts";
+import { HOURS_PER_WEEK } from "../../fixtures/aHoldOrder.ts";
 import { OPENING_PRICES, deployAave } from "../../fixtures/deployAave.ts";
 import { testParameters } from "../../fixtures/testParameters.ts";
 import { LENT_USD, fund, toUnits } from "../row.ts";
@@ -43,6 +44,8 @@ export const openAave: Row<AaveMarket> = async (connection) => {
       repay: (account, usd) => pool.connect(lender).repay(usdc, toUnits(usd, 6), VARIABLE_RATE, account),
       liquidate: (borrower) =>
         pool.connect(lender).liquidationCall(asset, usdc, borrower, toUnits(2_000, 6), false),
+      borrowItself: (account, usd) =>
+        pool.connect(account).borrow(asset, units(usd), VARIABLE_RATE, 0, account),
       otherExits: [
         (account, usd) => shares.connect(account).transfer(owner, units(usd)),
         async (account, usd) => {
@@ -62,7 +65,12 @@ export const openAave: Row<AaveMarket> = async (connection) => {
     hasSharedLoans: true,
     async addAdapters(steward, guardian) {
       const collateral = await ethers.deployContract("AaveV3CollateralAdapter", [providerAddress, steward]);
-      const pause = await ethers.deployContract("AaveV3PauseAdapter", [providerAddress, guardian, [usdc]]);
+      const pause = await ethers.deployContract("AaveV3HoldingAdapter", [
+        providerAddress,
+        guardian,
+        [usdc],
+        HOURS_PER_WEEK,
+      ]);
 
       for (const adapter of [collateral, pause]) {
         await acl.addRiskAdmin(adapter);
@@ -72,6 +80,7 @@ export const openAave: Row<AaveMarket> = async (connection) => {
     },
     withdrawLent: (usd) => pool.connect(lender).withdraw(usdc, toUnits(usd, 6), lender),
     enterEMode: (account) => pool.connect(account).setUserEMode(E_MODE),
+    setHeldSwitch: (isSet) => configurator["setReservePause(address,bool)"](tokens["WBTC"]!, isSet),
     governed: [configurator],
     handOver: (timelock) => acl.addPoolAdmin(timelock),
     readSettings: () =>

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import type { Result } from "ethers";
+import { HOURS_PER_WEEK } from "../../fixtures/aHoldOrder.ts";
 import { cometConfiguration } from "../../fixtures/adapters/cometWorld.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import type { CometMarketDouble } from "../../fixtures/adapters/deployComet.ts";
@@ -61,7 +62,12 @@ export const openComet =
       collaterals,
       hasSharedLoans: true,
       async addAdapters(steward, guardian) {
-        const pause = await ethers.deployContract("CometV3PauseAdapter", [address, guardian, dao]);
+        const pause = await ethers.deployContract("CometV3HoldingAdapter", [
+          address,
+          guardian,
+          dao,
+          HOURS_PER_WEEK,
+        ]);
         const collateral = await ethers.deployContract("CometV3CollateralAdapter", [
           address,
           configurator,
@@ -96,6 +102,7 @@ export const openComet =
           return creditUsd;
         };
       },
+      setHeldSwitch: (isSet) => comet.connect(dao).pause(false, false, false, isSet, false),
       governed: [comet],
       async handOver(timelock) {
         const staged = ((await configurator.getConfiguration(address)) as unknown as Result).toArray(

@@ -25,6 +25,7 @@ export function openMarket(
     borrow: usdc.borrow,
     repay: usdc.repay,
     liquidate: (borrower) => usdc.liquidate(lender, borrower.address, 2_000, address),
+    borrowItself: (account, usd) => market.borrow(account, usd / price),
     otherExits: [
       async (account, usd) => {
         const rate = (await shares.getFunction("exchangeRateStored")()) as bigint;

@@ -1,4 +1,5 @@
 import { MaxUint256, ZeroAddress } from "ethers";
+import { HOURS_PER_WEEK } from "../../fixtures/aHoldOrder.ts";
 import { sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import type { CompoundV2Market } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { ADMIN_CALLS, toRatio } from "../../fixtures/adapters/deployVenus.ts";
@@ -17,6 +18,8 @@ import { openMarket } from "./compound-v2.ts";
 
 /** Those of the core pool. */
 export const E_MODES = [1, 2, 3];
+
+const SEIZE = 4;
 
 /** Venus's own bytecode. In the core pool, WETH has a factor of its own in each e-mode. */
 export const openVenus =
@@ -58,11 +61,18 @@ export const openVenus =
       collaterals: [openCollateral(weth, 2_000, 0.8), openCollateral(wbtc, 40_000, 0.7)],
       hasSharedLoans: true,
       addAdapters: async (steward, guardian) => ({
-        pause: await addVenusPauseAdapter(connection, world, guardian),
+        pause: await addVenusPauseAdapter(connection, world, guardian, HOURS_PER_WEEK),
         collateral: await addVenusAdapter(connection, world, "VenusCollateralAdapter", steward),
       }),
       withdrawLent: (usd) => sendChecked(usdc.shares, world.lender, "redeemUnderlying", usdc.units(usd)),
       ...(kind === "core" && { enterEMode: (account) => sendChecked(comptroller, account, "enterPool", 1) }),
+      setHeldSwitch: (isSet) =>
+        world.govern(
+          kind === "core" ? "_setActionsPaused" : "setActionsPaused",
+          [weth.address],
+          [SEIZE],
+          isSet,
+        ),
       governed: vaiController === null ? [comptroller] : [comptroller, vaiController],
       async handOver(timelock) {
         for (const call of ADMIN_CALLS)

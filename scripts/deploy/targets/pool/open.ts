@@ -101,9 +101,11 @@ export const openDeployment = async (
     scoreCondition: reviewed.scoreCondition,
     deploymentId: name,
   };
+  // These are created anew when the file gives them other terms.
+  const isRenewable = (id: string): boolean =>
+    [EVENT_COPY, BOUND_ID, /HoldingAdapter$/].some((one) => one.test(id));
   const pinned = Object.entries(known).map(
-    ([id, contract]) =>
-      [id, { ...contract, isPinned: isLive && !EVENT_COPY.test(id) && !BOUND_ID.test(id) }] as const,
+    ([id, contract]) => [id, { ...contract, isPinned: isLive && !isRenewable(id) }] as const,
   );
   const revised = await protocol.revise?.(known);
   const planWith = async (renewed: Readonly<Record<string, RenewedContract>>) => {

@@ -4,6 +4,7 @@ import { collateralMarkets, forecastMarkets, poolMarkets, scoreIdsOf } from "../
 import { createCore } from "../../../planning/core.ts";
 import type { Adapters, MarketInput } from "../../../planning/core.ts";
 import { planDeleverager } from "../deleverager/with-committee.ts";
+import { ParametersError } from "../../../planning/parameters.ts";
 import { addressOf } from "../../../planning/plan.ts";
 import type { Plan, Step } from "../../../planning/plan.ts";
 import type { Protocol } from "../../../protocols/deploy.ts";
@@ -24,6 +25,11 @@ export const planOnMarket = async <A extends Adapters>(
   deployer: string,
 ) => {
   const { market, parameters, members, proposers = [deployer] } = input;
+  if (parameters.holds && market.canHold !== true)
+    throw new ParametersError(
+      'This protocol has no switch that a hold could set and open again: remove "holds".',
+    );
+
   const { chainId } = await plan.provider.getNetwork();
   const terms = { deployer, proposers, delay: parameters.timelock.minDelay };
   const core = createCore(plan, input, terms);
