@@ -58,7 +58,7 @@ export async function measureHolds(): Promise<object> {
   for (const name of CRASHES) {
     const scenario = loadScenario(name);
     const path = reconstruct(scenario);
-    const stage = createStage(scenario, scenario.seed, path);
+    const stage = createStage(scenario.economy, scenario.seed, path);
     const opening = openingOf(parameters, path);
 
     const { badDebt, liquidatedUsd } = await live(stage, opening);

@@ -5,6 +5,7 @@ import { planOf } from "../../../../committee/jobs/tripwires/plans.ts";
 import type { Market } from "../../../../committee/chain/roster.ts";
 import { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
 import { readParameters } from "../../../../scripts/deploy/parameters.ts";
+import type { DeploymentParameters } from "../../../../scripts/planning/parameters.ts";
 import { gasKey } from "../../../fixtures/committee/aCommittee.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
@@ -59,10 +60,10 @@ export async function aWatcher(
 }
 
 /** The example policies on the real Aave. LINK costs 4 dollars, there and in an exchange pool that has stood for hours. */
-export async function aWatchedPool(given?: NetworkConnection) {
+export async function aWatchedPool(given?: NetworkConnection, sections: Partial<DeploymentParameters> = {}) {
   const connection = given ?? (await network.create());
   const { ethers, networkHelpers } = connection;
-  const suite = await deploySuite(connection, await readParameters("localhost"));
+  const suite = await deploySuite(connection, { ...(await readParameters("localhost")), ...sections });
   const { aave } = suite;
   const [link, usdc] = [lowerHex(aave.tokens["LINK"]!), lowerHex(aave.tokens["USDC"]!)];
   const multicall = await (await ethers.deployContract("Multicall3")).getAddress();

@@ -22,14 +22,17 @@ export const MARK = `@${TRIPWIRES_SUBJECT} `;
 export const stateOf = (node: RunningNode) => (node.status() as { tripwires: TripwiresState }).tripwires;
 
 /** Gives each test of a suite a watched pool that mines only when told, and the means to start nodes on it. */
-export function withWatchingNodes() {
+export function withWatchingNodes(sections?: Parameters<typeof aWatchedPool>[1]) {
   const made = {} as { world: WatchedPool; chain: CommitteeChain; hub: MemoryHub };
   const nodes: RunningNode[] = [];
   const logged: { event: string; member: number; reason?: string }[] = [];
   const proposals: SignedOrder[] = [];
 
   before(async () => {
-    const { connection, oracle, committee, multicall, aave, guardian } = (made.world = await aWatchedPool());
+    const { connection, oracle, committee, multicall, aave, guardian } = (made.world = await aWatchedPool(
+      undefined,
+      sections,
+    ));
     const addresses = {
       oracle: oracle.target,
       committee: committee.target,

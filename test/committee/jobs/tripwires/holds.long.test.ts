@@ -1,0 +1,150 @@
+import { expect } from "chai";
+import { ACTION } from "../../../../committee/jobs/tripwires/holds/order.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import type { IPriceHolds } from "../../../../types/ethers-contracts/index.ts";
+import { HOURS_PER_WEEK, aSignedHold } from "../../../fixtures/aHoldOrder.ts";
+import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import { RUNG } from "../../../fixtures/deployHooks.ts";
+import { pushPrice } from "../../pool/aMarketOf.ts";
+import type { WatchedPool } from "./aWatchedPool.ts";
+import { FIVE, withWatchingNodes } from "./watchingNodes.ts";
+
+const GAS = { gasLimit: 3e6 };
+
+describe("Nodes with holds, on the real Aave", function () {
+  this.timeout(240_000);
+  const { nodes, logged, made, said, start, mine, depeg } = withWatchingNodes({
+    holds: { hoursPerWeek: HOURS_PER_WEEK },
+  });
+  let world: WatchedPool;
+  let holds: IPriceHolds;
+
+  before(async () => {
+    ({ world } = made);
+    holds = await world.connection.ethers.getContractAt("IPriceHolds", world.pauseAdapter);
+  });
+
+  const readHold = () => holds.holdOf(world.idOf("LINK"));
+  const isPaused = (): Promise<boolean> => world.aave.dataProvider.getPaused(world.link);
+  const count = (event: string): number => logged.filter((line) => line.event === event).length;
+
+  /** Does something, waits for the transaction that it brings about, and mines that. */
+  async function expectSending(cause: () => Promise<unknown>): Promise<void> {
+    const before = count("hold.sent");
+    await cause();
+    await eventually("a hold's transaction", () => count("hold.sent") > before);
+    await mine();
+  }
+
+  async function holdDepeg(): Promise<void> {
+    await start(FIVE);
+    await expectSending(async () => {
+      await depeg();
+      await eventually("the freeze", () => said("tripwire.sent").length > 0);
+    });
+  }
+
+  const repeg = (): Promise<void> =>
+    expectSending(async () => {
+      await world.deep.quote(4);
+      await mine();
+    });
+
+  it("L6 hold an overpriced asset in the block of its freeze, renew that, and end it when the gap has closed", async () => {
+    await holdDepeg();
+    const first = await readHold();
+    expect([await world.rungOf(), await isPaused(), first.isTooLow]).to.deep.equal([
+      RUNG.freeze,
+      true,
+      false,
+    ]);
+    await eventually("the alerts", () => said("hold.raised").length === 5);
+
+    await mine(nodes, 2_400);
+    await mine();
+    expect((await readHold()).nonce, "twenty minutes before the end").to.equal(first.nonce);
+    await expectSending(() => mine(nodes, 400));
+    expect((await readHold()).until - first.until).to.be.above(2_700n);
+
+    await repeg();
+    expect([await world.rungOf(), await isPaused(), (await readHold()).until]).to.deep.equal([
+      RUNG.freeze,
+      false,
+      0n,
+    ]);
+    await eventually("the alerts' end", () => said("hold.ended").length === 5);
+  });
+
+  it("L6 stop liquidations at a price that is too low", async () => {
+    await start(FIVE);
+    await expectSending(async () => {
+      await pushPrice(world.connection, world.aave.feeds["LINK"]!, 1.2);
+      await mine();
+      await mine();
+    });
+
+    const { isTooLow, until } = await readHold();
+    expect([isTooLow, await world.aave.pool.getLiquidationGracePeriod(world.usdc)]).to.deep.equal([
+      true,
+      until,
+    ]);
+  });
+
+  it("L6 hold no collapse that the market confirms", async () => {
+    await start(FIVE);
+    await pushPrice(world.connection, world.aave.feeds["LINK"]!, 0.2);
+    await world.deep.quote(0.2);
+    for (let block = 0; block < 3; block++) await mine();
+
+    await eventually("the freeze", () => said("tripwire.sent").length > 0);
+    for (let block = 0; block < 3; block++) await mine();
+    expect([await world.rungOf(), count("hold.sent")]).to.deep.equal([RUNG.freeze, 0]);
+  });
+
+  it("L3 tell that the budget is spent, and end the last hold when it has expired", async () => {
+    await holdDepeg();
+    const isToldSpent = (): boolean => logged.some((line) => "rule" in line && line.rule === "hold-missing");
+
+    // Each renewal comes ten minutes before the end.
+    for (let renewals = 0; renewals < HOURS_PER_WEEK; renewals++)
+      await expectSending(() => mine(nodes, 2_990));
+    const left = Number((await readHold()).until) - (await world.connection.networkHelpers.time.latest());
+    await mine(nodes, left - 600);
+    await eventually("the alert", isToldSpent);
+
+    await expectSending(() => mine(nodes, 700));
+    expect([await isPaused(), await world.rungOf()]).to.deep.equal([false, RUNG.freeze]);
+  });
+
+  it("L4 leave a pause that an admin has repeated during the hold, also after a restart", async () => {
+    await holdDepeg();
+    await Promise.all(nodes.splice(0).map((node) => node.close()));
+    await world.aave.configurator.connect(world.dao)["setReservePause(address,bool)"](world.link, true, GAS);
+    await mine();
+
+    await expectSending(() => start(FIVE));
+    expect(await holds.heldSwitches()).to.deep.equal([0n]);
+
+    await repeg();
+    expect([(await readHold()).until, await isPaused(), await world.rungOf()]).to.deep.equal([
+      0n,
+      true,
+      RUNG.pause,
+    ]);
+  });
+
+  it("L6 end a hold on a price that they find right", async () => {
+    const { committee, signing, connection } = world;
+    const now = (): Promise<number> => connection.networkHelpers.time.latest();
+    const order = { marketId: world.idOf("LINK") as Hex, action: ACTION.holdTooHigh };
+    await holds.submitHold(
+      ...(await aSignedHold({ committee, keys: signing.keys, chainId: 31_337n, now }, holds, order)),
+      GAS,
+    );
+    await mine();
+    expect(await isPaused()).to.equal(true);
+
+    await expectSending(() => start(FIVE));
+    expect(await isPaused()).to.equal(false);
+  });
+});
