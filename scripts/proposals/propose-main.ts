@@ -44,10 +44,10 @@ import { keepTalking, say } from "../command-line/terminal.ts";
 /** What marks a file as one that `propose` wrote. */
 const MARK = "breakwater propose";
 
-/** A user's own text may mention the command. */
+/** A user's own text may mention the command, or quote its files. */
 const isOurs = (text: string): boolean =>
   text.startsWith(`<!-- ${MARK} -->`) ||
-  ["madeBy", "name"].some((key) => text.includes(`"${key}": "${MARK}"`));
+  (text.startsWith("{") && ["madeBy", "name"].some((key) => text.includes(`"${key}": "${MARK}"`)));
 const FILES = ["proposal.md", "calls.json", "safe-transaction-builder.json"] as const;
 const CREATION_FILE = "create-condition.json";
 
@@ -71,7 +71,7 @@ interface Asked {
   readonly key: SigningKey | undefined;
 }
 
-async function draftProposal({ options, text, calls, key }: Asked, reviewer: Reviewer) {
+async function planProposal({ options, text, calls, key }: Asked, reviewer: Reviewer) {
   const { pool, adapter, configurator, governor, safe } = options;
   const { wishes, description, ...lines } = text;
   const dao = await reviewer.read();
@@ -102,9 +102,9 @@ async function draftProposal({ options, text, calls, key }: Asked, reviewer: Rev
 }
 
 /** A proposal that will be sent gets the contract which its calls need to write no old value. */
-async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<typeof draftProposal> {
+async function planWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<typeof planProposal> {
   const { options, key } = asked;
-  const first = await draftProposal(asked, reviewer);
+  const first = await planProposal(asked, reviewer);
   const mayPass = isAccepted(first.review, options) || first.lacksOnlyGuards;
   const isSent = options.send && key !== undefined && !first.reverts && mayPass;
   if (!isSent || !first.plan.lacksCondition) return first;
@@ -116,7 +116,7 @@ async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<
   });
   say("Created the contract that keeps this proposal, and all later ones, from writing an old value.");
 
-  return draftProposal(asked, reviewer);
+  return planProposal(asked, reviewer);
 }
 
 /** Without a key, the way out is a file with the transaction that creates the contract. */
@@ -146,8 +146,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
   const { file, governor, safe, out, json, pool } = options;
   const text = readWishes(file, options.calls !== undefined);
   const calls = options.calls === undefined ? undefined : readProposalFile(options.calls);
-  for (const name of out === undefined ? [] : [...FILES, CREATION_FILE])
-    claimFile(join(out ?? "", name), isOurs, "name another folder with --out");
+  const outputs = claimOutputs(options);
   const key =
     options.key === undefined ? undefined : await sending.readKey(options.key, options["password-file"]);
   const chain = await openChain(options.rpc, options.multicall);
@@ -156,11 +155,13 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       ...options,
       pool: pool ? [pool] : [],
     });
-    const { dao, plan, newProposal, review, reverts } = await draftWithCondition(
+    // No file of an earlier run may pass for a part of this one.
+    for (const path of outputs) rmSync(path, { force: true });
+
+    const { dao, plan, newProposal, review, reverts } = await planWithCondition(
       { options, text, calls, key },
       reviewer,
     );
-    if (out !== undefined) clearFolder(out, options.calls);
     if (!json) process.stdout.write(asText(review));
     if (reverts)
       throw new ReviewError(
@@ -190,12 +191,19 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
   }
 }
 
-/** No file of an earlier run may pass for a part of this one. Each was claimed as ours at the start. */
-function clearFolder(folder: string, input: string | undefined): void {
-  const kept = input && realpathSync(input);
+/** The files that this run may write. Throws if one of them is its input, or somebody else's file. */
+function claimOutputs({ out, file, calls }: ProposeOptions): string[] {
+  const wayOut = "name another folder with --out";
+  const inputs = [file, calls ?? file].filter(existsSync).map((path) => realpathSync(path));
+  const outputs = out === undefined ? [] : [...FILES, CREATION_FILE].map((name) => join(out, name));
 
-  for (const path of [...FILES, CREATION_FILE].map((name) => join(folder, name)))
-    if (existsSync(path) && realpathSync(path) !== kept) rmSync(path);
+  for (const path of outputs) {
+    claimFile(path, isOurs, wayOut);
+    if (existsSync(path) && inputs.includes(realpathSync(path)))
+      throw new ReviewError(`${path} is an input of this proposal, and would be replaced: ${wayOut}.`);
+  }
+
+  return outputs;
 }
 
 interface Written {

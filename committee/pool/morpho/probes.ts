@@ -51,5 +51,6 @@ async function readTerms(pool: Hex, before: Ask): Promise<PoolTerms | null> {
     }),
   );
 
-  return { pool, probes, parts: vault.markets.map(({ oracle }) => oracle), tokens };
+  const oracles = vault.markets.map(({ oracle }) => oracle);
+  return { pool, probes, parts: oracles, oracles, tokens };
 }

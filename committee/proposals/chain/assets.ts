@@ -60,9 +60,11 @@ export async function readAssets(
     .map(({ subject }) => subject?.slice(0, 42))
     .filter((one) => isHex(one, 20));
   const readOne = async (named: Hex): Promise<Assets> => {
-    const reward = payments.find((one) => one.reward && one.token === named)?.reward;
-    const getter = reward === "XVS" ? "getXVSAddress" : "getCompAddress";
-    const [pays] = reward ? await readOptionalViews([comptrollerAbi.at(named)[getter]()], at) : [];
+    // A comptroller has one reward token, whichever a call names.
+    const { getCompAddress, getXVSAddress } = comptrollerAbi.at(named);
+    const paysReward = payments.some((one) => one.reward && one.token === named);
+    const rewards = paysReward ? await readOptionalViews([getCompAddress(), getXVSAddress()], at) : [];
+    const pays = rewards.find((one) => one !== null);
     const token = typeof pays === "string" ? lowerHex(pays) : named;
     const payers = [
       ...delegations.flatMap((effect) => findDelegator(effect) ?? []),

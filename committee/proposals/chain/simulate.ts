@@ -190,10 +190,13 @@ async function simulate(
   const seen = here.some(isUnknown)
     ? await Promise.all(markets.map((one) => addWhatItReads(one, run.before)))
     : markets;
+  const isConcerned = (address: Hex): boolean =>
+    concerned.includes(address) ||
+    here.some((call) => isUnknown(call) && call.body?.includes(address.slice(2)));
   const outcome = {
     reverts: run.reverts,
     skipped: [...run.skipped],
-    ...filled({ unmet: [...run.unmet], pools: describePools(seen, pools, new Set(concerned)) }),
+    ...filled({ unmet: [...run.unmet], pools: describePools(seen, pools, isConcerned) }),
   };
   if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
   const paid = unique(

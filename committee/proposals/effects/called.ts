@@ -167,7 +167,7 @@ function byFunction(call: DecodedCall): Effect[] {
       return [{ ...whole, kind: kind === "control" ? "caution" : "routine", isRevoked: true }];
     if (letsNobodyMint(fields)) return [{ ...whole, kind: "caution" }];
     const market =
-      fragment.name === "increaseAbsoluteCap" && readCappedMarket(addressOr(fields["capId"], "0x"));
+      /^increase\w+Cap$/.test(fragment.name) && readCappedMarket(addressOr(fields["capId"], "0x"));
     if (market) return [{ ...whole, kind: "oracle", to: market.oracle, subject: market.collateral }];
     if (MONEY.has(kind)) return [{ ...whole, kind, money: moneyOf(call, kind, fields) }];
     const bound = fields["scoreBound"];

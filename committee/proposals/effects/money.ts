@@ -105,11 +105,12 @@ function entriesOf(purse: Purse, snapshot: ProposalSnapshot): Omit<Weighed, "sev
   const contradiction = isContradicted(purse, snapshot)
     ? `, but in the simulation the treasury's balance ${fall}`
     : "";
+  const [largest] = sent.toSorted((a, b) => Number((b.money.amount ?? ALL) - (a.money.amount ?? ALL)));
   const outflow = {
     ...(sent[0] ?? { call: null, target: token, to: null }),
     kind: "outflow" as const,
     ...(contradiction !== "" && { simulated: seen }),
-    sentence: `${sizeOf(amount, purse, snapshot, sent[0])} ${way}${span}${when}${contradiction}`,
+    sentence: `${sizeOf(amount, purse, snapshot, largest)} ${way}${span}${when}${contradiction}`,
   };
   const allowances = payments.flatMap((one) => {
     const spent = total(

@@ -84,9 +84,9 @@ function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: Proposa
   const { pools = [], reverts = null } = isRemote ? {} : (snapshot.simulation ?? {});
 
   return pools.some(({ pool, isWatched, parts, tokens, markets = [], oracles = [] }) => {
-    const isTold = [pool, ...parts].some((part) => body?.includes(part.slice(2)));
-    const mayConfigure = isWatched && (reverts !== null || isTold);
-    const isOfPool = parts.includes(target) || markets.includes(target) || mayConfigure;
+    const contracts = [pool, ...parts, ...markets, ...oracles];
+    const isTold = contracts.some((one) => body?.includes(one.slice(2)));
+    const isOfPool = contracts.includes(target) || (isWatched && (reverts !== null || isTold));
     const isKnown = (one: Hex): boolean =>
       parts.includes(one) || tokens.includes(one) || isOwn(one, snapshot);
 

@@ -54,7 +54,9 @@ async function addInnerFeeds(feeds: readonly Hex[], ask: Ask): Promise<Hex[]> {
 
   for (let depth = 0, outer = feeds; depth < DEEPEST && outer.length > 0; depth++) {
     const views = outer.flatMap((feed) => [...innerFeedsOf(feed), aggregatorAbi.at(feed).aggregator()]);
-    outer = [...new Set(await answersOf(views, ask))].flatMap((feed) => (feed && !all.has(feed) ? feed : []));
+    outer = [...new Set(await answersOf(views, ask))].flatMap((feed) =>
+      feed && BigInt(feed) !== 0n && !all.has(feed) ? feed : [],
+    );
     for (const feed of outer) all.add(feed);
   }
 
@@ -79,18 +81,18 @@ export const addWhatItReads = async (terms: PoolTerms, ask: Ask): Promise<PoolTe
 export const describePools = (
   found: readonly PoolTerms[],
   watched: readonly Hex[],
-  concerned: ReadonlySet<Hex | null>,
+  isConcerned: (address: Hex) => boolean,
 ): SeenPool[] =>
   found.map(({ pool, root = pool, parts, tokens = [], markets = [], oracles = [], isZeroCapOpen }) => ({
     pool,
     isWatched: watched.includes(pool) || watched.includes(root),
-    parts: [...new Set([pool, ...parts])].filter((part) => concerned.has(part)),
-    tokens: [...tokens, ...markets].filter((token) => concerned.has(token)),
-    ...(markets.some((one) => concerned.has(one)) && {
-      markets: markets.filter((one) => concerned.has(one)),
+    parts: [...new Set([pool, ...parts])].filter(isConcerned),
+    tokens: [...tokens, ...markets].filter(isConcerned),
+    ...(markets.some(isConcerned) && {
+      markets: markets.filter(isConcerned),
     }),
-    ...(oracles.some((one) => concerned.has(one)) && {
-      oracles: oracles.filter((one) => concerned.has(one)),
+    ...(oracles.some(isConcerned) && {
+      oracles: oracles.filter(isConcerned),
     }),
     ...(isZeroCapOpen === true && { isZeroCapOpen }),
   }));

@@ -473,10 +473,15 @@ describe("The commands about proposals", function () {
       await world.breakwater("propose", world.write("sound.md", "# Freeze\nfreeze WETH"), ...place);
       expect(existsSync(join(world.folder, "again/calls.json"))).to.equal(true);
 
-      const { code } = await propose("WETH's liquidation bonus to 40 %", ...place.slice(4));
+      const earlier = readFileSync(join(world.folder, "again/calls.json"), "utf8");
+      const looped = await propose("freeze LINK", ...place.slice(4), "--calls", "again/calls.json");
+      expect(looped.stderr).to.contain("again/calls.json is an input of this proposal");
+      expect(readFileSync(join(world.folder, "again/calls.json"), "utf8")).to.equal(earlier);
+
+      const { code } = await propose("WETH's LTV to 90 %", ...place.slice(4));
       expect([code, existsSync(join(world.folder, "again/calls.json"))]).to.deep.equal([1, false]);
 
-      const text = "# Freeze\n> Check it with npx breakwater propose.\nfreeze WETH";
+      const text = `# Freeze\n${earlier.replaceAll(/^/gm, "> ")}\nfreeze WETH`;
       const { stderr } = await world.breakwater("propose", world.write("again/proposal.md", text), ...place);
       expect(stderr).to.contain("holds text that this command did not write");
     });

@@ -126,6 +126,25 @@ describe("A proposal that plants unknown code", function () {
         review([act(pool.address, "_grantXVS(address,uint256)", opponent.address, parseEther(amount))]);
       const [small, whole] = [await grant("100"), await grant("1000000")];
 
+      const decoy = act(pool.address, "_grantComp(address,uint256)", opponent.address, 0).data;
+      const idle = await aStrangersOldCode(world);
+      await connection.networkHelpers.setCode(idle, "0x00");
+      const hidden = await review([
+        act(
+          idle,
+          "schedule(address,uint256,bytes,bytes32,bytes32,uint256)",
+          pool.address,
+          0,
+          decoy,
+          ZeroHash,
+          ZeroHash,
+          0,
+        ),
+        act(pool.address, "_grantXVS(address,uint256)", opponent.address, parseEther("1000000")),
+      ]);
+
+      expect(hidden.class).to.equal("Strict");
+      expect(hidden.does.join()).to.contain("1,000,000 XVS");
       expect(small.does.join()).to.contain("100 XVS");
       expect(scoreProposal(whole.snapshot).scoreBps).to.be.above(scoreProposal(small.snapshot).scoreBps);
     });
@@ -138,9 +157,8 @@ describe("A proposal that plants unknown code", function () {
       const configurator = await aStrangersOldCode(world);
       const snapshot = await connection.networkHelpers.takeSnapshot();
 
-      // It answers every call with a zero.
-      for (const target of [model, configurator])
-        await connection.networkHelpers.setCode(target, "0x60205ff3");
+      await connection.networkHelpers.setCode(model, "0x60205ff3");
+      await connection.networkHelpers.setCode(configurator, "0x00");
       const told = [
         await review([act(model, "setLens(address)", strange)]),
         await review([act(configurator, "setLens(address,address)", pool.address, strange)]),
@@ -207,7 +225,7 @@ describe("A proposal that plants unknown code", function () {
     }
   });
 
-  it("is Strict with an unknown function of a feed behind an adapter, a reserve's rate model, or a contract that is told Aave's provider", async () => {
+  it("is Strict with an unknown function of a feed behind an adapter, a reserve's rate model, or a contract that is told any contract of Aave", async () => {
     const world = await aDaoOverAave();
     const { networkHelpers } = world.connection;
     const { pool, oracle, tokens } = world.aave;
@@ -216,17 +234,28 @@ describe("A proposal that plants unknown code", function () {
       await aStrangersOldCode(world),
       await aStrangersOldCode(world),
     ];
-    const model = (await pool.getReserveData(tokens["LINK"]!)).interestRateStrategyAddress;
+    const {
+      interestRateStrategyAddress: model,
+      aTokenAddress,
+      variableDebtTokenAddress,
+    } = await pool.getReserveData(tokens["LINK"]!);
+    const provider = await pool.ADDRESSES_PROVIDER();
 
-    // The adapter answers every call with the address of its feed, and the others with a zero.
+    // The adapter answers every call with the address of its feed.
     const adapter = await oracle.getSourceOfAsset(tokens["LINK"]!);
     await networkHelpers.setCode(adapter, concat(["0x73", inner, "0x5f5260205ff3"]));
-    for (const target of [inner, model, configurator]) await networkHelpers.setCode(target, "0x60205ff3");
+    for (const target of [inner, model, configurator]) await networkHelpers.setCode(target, "0x00");
+
+    const unrelated = await world.review([act(configurator, "setLens(address,address)", strange, strange)]);
+    expect(unrelated.class).to.equal("Elevated");
 
     for (const action of [
       act(inner, "setLens(address)", strange),
       act(model, "setLens(address)", strange),
-      act(configurator, "setLens(address,address)", await pool.ADDRESSES_PROVIDER(), strange),
+      act(configurator, "setLens(bytes)", concat([provider, strange])),
+      ...[provider, model, aTokenAddress, variableDebtTokenAddress, adapter, inner].map((told) =>
+        act(configurator, "setLens(address,address)", told, strange),
+      ),
     ]) {
       const told = await world.review([action]);
 
@@ -234,7 +263,7 @@ describe("A proposal that plants unknown code", function () {
     }
   });
 
-  it("is Strict with a Vault V2's cap for a market whose oracle it does not read yet", async () => {
+  it("is Strict with a Vault V2's cap for a market whose oracle it does not read yet, or an unknown function of one that it reads", async () => {
     const connection = await network.create();
     const { vault, address, steth, capIdData, lend } = await deployVaultV2(connection);
     await lend(steth, 1_000_000n);
@@ -253,6 +282,18 @@ describe("A proposal that plants unknown code", function () {
 
     expect([known.class, strange.class]).to.deep.equal(["Elevated", "Strict"]);
     expect(strange.does.join()).to.contain("a market against");
+
+    const idData = capIdData({ ...steth, params: { ...steth.params, oracle } });
+    const relative = vault.interface.encodeFunctionData("increaseRelativeCap", [idData, parseEther("1")]);
+    await connection.networkHelpers.setCode(oracle, "0x00");
+    await connection.networkHelpers.setCode(steth.params.oracle, concat(["0x73", oracle, "0x5f5260205ff3"]));
+
+    for (const action of [
+      act(address, "submit(bytes)", relative),
+      act(steth.params.oracle, "setMode(uint256)", 2),
+      act(oracle, "setMode(uint256)", 2),
+    ])
+      expect((await world.review([action])).class, action.data).to.equal("Strict");
   });
 
   it("is Strict behind a price source of Aave that is a proxy", async () => {
