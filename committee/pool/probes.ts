@@ -38,8 +38,6 @@ export interface PoolTerms {
   readonly parts: readonly Hex[];
   /** Those of its parts that choose where its prices come from. */
   readonly oracles?: readonly Hex[];
-  /** Absent where its markets tell them. */
-  readonly rateModels?: readonly Hex[];
   /** Another contract by which users may name the pool. */
   readonly root?: Hex;
   /** What it lends or takes as collateral. */

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
@@ -194,12 +194,16 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
 /** The files that this run may write. Throws if one of them is its input, or somebody else's file. */
 function claimOutputs({ out, file, calls }: ProposeOptions): string[] {
   const wayOut = "name another folder with --out";
-  const inputs = [file, calls ?? file].filter(existsSync).map((path) => realpathSync(path));
+  const identify = (path: string): string => {
+    const found = statSync(path, { throwIfNoEntry: false });
+    return found ? `${found.dev} ${found.ino}` : path;
+  };
+  const inputs = [file, calls ?? file].map(identify);
   const outputs = out === undefined ? [] : [...FILES, CREATION_FILE].map((name) => join(out, name));
 
   for (const path of outputs) {
     claimFile(path, isOurs, wayOut);
-    if (existsSync(path) && inputs.includes(realpathSync(path)))
+    if (inputs.includes(identify(path)))
       throw new ReviewError(`${path} is an input of this proposal, and would be replaced: ${wayOut}.`);
   }
 

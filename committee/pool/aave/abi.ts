@@ -17,7 +17,7 @@ export const poolAbi = new Abi([
   "function getIsEModeCategoryIsolated(uint8 id) view returns (bool)",
   "function getReserveAToken(address asset) view returns (address)",
   "function getReserveAddressById(uint16 id) view returns (address)",
-  "function getReserveData(address asset) view returns (uint256 configuration, uint128, uint128 liquidityRate, uint128, uint128, uint128, uint40 updatedAt, uint16 id, address aToken, address stableToken, address debtToken, address rateModel)",
+  "function getReserveData(address asset) view returns (uint256 configuration, uint128, uint128 liquidityRate, uint128, uint128, uint128, uint40 updatedAt, uint16 id, address aToken, address stableToken, address debtToken)",
   "function getReserveDeficit(address asset) view returns (uint256)",
   "function getReserveNormalizedIncome(address asset) view returns (uint256)",
   "function getReserveNormalizedVariableDebt(address asset) view returns (uint256)",

@@ -130,7 +130,6 @@ async function readTerms(
     probes,
     parts: [address, poolAddress, configurator, oracle, acl],
     oracles: [oracle],
-    rateModels: oldReserves.flatMap((reserve) => somebody(reserve?.rateModel ?? null) ?? []),
     tokens: listed ?? [],
     markets: oldReserves
       .slice(0, listed?.length ?? 0)

@@ -12,7 +12,7 @@ import { readEvents } from "../simulation/events.ts";
 import { readLoans } from "../simulation/loans.ts";
 import type { BookReader } from "../simulation/loans.ts";
 import { isUnknown } from "../effects/unread.ts";
-import { addWhatItReads, describePools, findMarkets } from "../simulation/markets.ts";
+import { addPriceSources, describePools, findMarkets } from "../simulation/markets.ts";
 import { NoSimulation, openRun } from "../simulation/run.ts";
 import type { Payload, SimulatingReader } from "../simulation/run.ts";
 import { readTwins } from "../simulation/twins.ts";
@@ -188,15 +188,12 @@ async function simulate(
   ];
   // Only an unknown call is weighed by them.
   const seen = here.some(isUnknown)
-    ? await Promise.all(markets.map((one) => addWhatItReads(one, run.before)))
+    ? await Promise.all(markets.map((one) => addPriceSources(one, run.before)))
     : markets;
-  const isConcerned = (address: Hex): boolean =>
-    concerned.includes(address) ||
-    here.some((call) => isUnknown(call) && call.body?.includes(address.slice(2)));
   const outcome = {
     reverts: run.reverts,
     skipped: [...run.skipped],
-    ...filled({ unmet: [...run.unmet], pools: describePools(seen, pools, isConcerned) }),
+    ...filled({ unmet: [...run.unmet], pools: describePools(seen, pools, new Set(concerned)) }),
   };
   if (run.reverts !== null) return { ...outcome, balances: [], ...filled({ changes }) };
   const paid = unique(

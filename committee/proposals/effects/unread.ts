@@ -75,22 +75,20 @@ const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolea
   });
 
 /**
- * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
- * function counts as one on a pool's oracle or price source. On its other contracts it does unless it provably names no stranger,
- * and so it does on any contract that is told one of them, as a configurator is. Where the calls revert, which a stranger's
- * code can choose, nothing shows which contracts are the pool's.
+ * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. No list has all
+ * that a pool runs or reads. So beside a watched pool, an unknown function counts as such a setter on any contract that operators
+ * have not vouched for, unless it provably names no stranger. On a pool's oracle or price source it always does.
  */
 function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
-  const { pools = [], reverts = null } = isRemote ? {} : (snapshot.simulation ?? {});
+  const { pools = [] } = isRemote ? {} : (snapshot.simulation ?? {});
+  const isVouchedFor = snapshot.contracts[target]?.verified === true;
 
-  return pools.some(({ pool, isWatched, parts, tokens, markets = [], oracles = [] }) => {
-    const contracts = [pool, ...parts, ...markets, ...oracles];
-    const isTold = contracts.some((one) => body?.includes(one.slice(2)));
-    const isOfPool = contracts.includes(target) || (isWatched && (reverts !== null || isTold));
+  return pools.some(({ isWatched, parts, tokens, markets = [], oracles = [] }) => {
+    const mayReachPool = parts.includes(target) || markets.includes(target) || (isWatched && !isVouchedFor);
     const isKnown = (one: Hex): boolean =>
-      parts.includes(one) || tokens.includes(one) || isOwn(one, snapshot);
+      [...parts, ...tokens, ...oracles].includes(one) || isOwn(one, snapshot);
 
-    return oracles.includes(target) || (isOfPool && !namesOnly(body, isKnown));
+    return oracles.includes(target) || (mayReachPool && !namesOnly(body, isKnown));
   });
 }
 

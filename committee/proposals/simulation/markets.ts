@@ -1,7 +1,4 @@
-import { DEEPEST, aggregatorAbi, innerFeedsOf } from "../../chain/feeds/feed.ts";
-import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { answersOf } from "../../pool/probes.ts";
 import type { Ask, FindTerms, PoolTerms, Probe, Question } from "../../pool/probes.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import { toAddress } from "../effects/observed.ts";
@@ -48,51 +45,27 @@ export async function readPriceSources({ probes }: PoolTerms, ask: Ask): Promise
   });
 }
 
-/** Some feeds, and all that they read. */
-async function addInnerFeeds(feeds: readonly Hex[], ask: Ask): Promise<Hex[]> {
-  const all = new Set(feeds);
-
-  for (let depth = 0, outer = feeds; depth < DEEPEST && outer.length > 0; depth++) {
-    const views = outer.flatMap((feed) => [...innerFeedsOf(feed), aggregatorAbi.at(feed).aggregator()]);
-    outer = [...new Set(await answersOf(views, ask))].flatMap((feed) =>
-      feed && BigInt(feed) !== 0n && !all.has(feed) ? feed : [],
-    );
-    for (const feed of outer) all.add(feed);
-  }
-
-  return [...all];
-}
-
-export const marketAbi = new Abi(["function interestRateModel() view returns (address)"]);
-
-async function readRateModels({ parts }: PoolTerms, ask: Ask): Promise<Hex[]> {
-  const views = parts.map((part) => marketAbi.at(part).interestRateModel());
-
-  return (await answersOf(views, ask)).filter((model) => model !== null);
-}
-
-/** The same pool, whose rate models count as its parts, and whose price sources as its oracles. */
-export const addWhatItReads = async (terms: PoolTerms, ask: Ask): Promise<PoolTerms> => ({
+/** The same pool, whose price sources count as its oracles. */
+export const addPriceSources = async (terms: PoolTerms, ask: Ask): Promise<PoolTerms> => ({
   ...terms,
-  parts: [...terms.parts, ...(terms.rateModels ?? (await readRateModels(terms, ask)))],
-  oracles: await addInnerFeeds([...(terms.oracles ?? []), ...(await readPriceSources(terms, ask))], ask),
+  oracles: [...new Set([...(terms.oracles ?? []), ...(await readPriceSources(terms, ask))])],
 });
 
 export const describePools = (
   found: readonly PoolTerms[],
   watched: readonly Hex[],
-  isConcerned: (address: Hex) => boolean,
+  concerned: ReadonlySet<Hex | null>,
 ): SeenPool[] =>
   found.map(({ pool, root = pool, parts, tokens = [], markets = [], oracles = [], isZeroCapOpen }) => ({
     pool,
     isWatched: watched.includes(pool) || watched.includes(root),
-    parts: [...new Set([pool, ...parts])].filter(isConcerned),
-    tokens: [...tokens, ...markets].filter(isConcerned),
-    ...(markets.some(isConcerned) && {
-      markets: markets.filter(isConcerned),
+    parts: [...new Set([pool, ...parts])].filter((part) => concerned.has(part)),
+    tokens: [...tokens, ...markets].filter((token) => concerned.has(token)),
+    ...(markets.some((one) => concerned.has(one)) && {
+      markets: markets.filter((one) => concerned.has(one)),
     }),
-    ...(oracles.some(isConcerned) && {
-      oracles: oracles.filter(isConcerned),
+    ...(oracles.some((one) => concerned.has(one)) && {
+      oracles: oracles.filter((one) => concerned.has(one)),
     }),
     ...(isZeroCapOpen === true && { isZeroCapOpen }),
   }));

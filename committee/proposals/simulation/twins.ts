@@ -1,5 +1,6 @@
 // Whether what a pool newly lists or runs is like something that it already has.
 import { id } from "ethers";
+import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { answersOf } from "../../pool/probes.ts";
 import type { PoolTerms, Probe } from "../../pool/probes.ts";
@@ -9,7 +10,7 @@ import type { AbiValue } from "../decode/arguments.ts";
 import type { Effect } from "../effects/called.ts";
 import { effectOfChange, isListing } from "../effects/observed.ts";
 import type { Change, Simulation } from "../snapshot.ts";
-import { isOfPriceSource, marketAbi, readPriceSources } from "./markets.ts";
+import { isOfPriceSource, readPriceSources } from "./markets.ts";
 import type { Run, SimulatingReader } from "./run.ts";
 import { SLOTS } from "./watch.ts";
 
@@ -17,6 +18,7 @@ const RULERS = "admin pendingAdmin owner pendingOwner implementation comptroller
   " ",
 );
 const BEACON_SLOT = "0xa3f0ad74e5423aebfd80d3ef4346578335a9a72aeaee59ff6cb3582b35133d50";
+const marketAbi = new Abi(["function interestRateModel() view returns (address)"]);
 
 /** Its code, and who can replace or command that code once the calls are made. */
 async function identify(address: Hex, run: Run, at: SimulatingReader): Promise<string> {

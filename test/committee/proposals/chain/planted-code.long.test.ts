@@ -103,15 +103,23 @@ describe("A proposal that plants unknown code", function () {
         ).to.equal("Strict");
     });
 
-    it("is Strict on any contract where the proposal reverts, which a stranger's code can choose", async () => {
+    it("is Strict on any contract that operators have not vouched for, whether the call reverts or not", async () => {
       const registry = await aStrangersOldCode(world);
-      const listing = [act(registry, "addMarket(address)", strange)];
-      const reverting = await world.review(listing);
+      const review = (name: string, settings = {}) =>
+        world.review([act(registry, `${name}(address)`, strange)], settings);
+      const reverting = await review("addMarket");
 
       await world.connection.networkHelpers.setCode(registry, "0x00");
-      const idle = await world.review([act(registry, "addMarkets(address)", strange)]);
+      const [idle, vouchedFor] = [
+        await review("addMarkets"),
+        await review("addVault", { verified: [lowerHex(registry)] }),
+      ];
+      const ofNumbers = await world.review([
+        act(registry, "setTier(address,uint256)", world.pool.address, 1),
+      ]);
 
-      expect([reverting.class, idle.class]).to.deep.equal(["Strict", "Elevated"]);
+      expect([reverting.class, idle.class]).to.deep.equal(["Strict", "Strict"]);
+      expect([vouchedFor.class, ofNumbers.class]).to.deep.equal(["Elevated", "Elevated"]);
     });
 
     it("takes a grant of XVS for a payment, and weighs it against the stock", async () => {
@@ -147,26 +155,6 @@ describe("A proposal that plants unknown code", function () {
       expect(hidden.does.join()).to.contain("1,000,000 XVS");
       expect(small.does.join()).to.contain("100 XVS");
       expect(scoreProposal(whole.snapshot).scoreBps).to.be.above(scoreProposal(small.snapshot).scoreBps);
-    });
-
-    it("is Strict with an unknown function of a rate model, or of a contract that is told the pool", async () => {
-      const { connection, pool, weth, review } = world;
-      const abi = ["function interestRateModel() view returns (address)"];
-      const market = new Contract(weth.address, abi, connection.ethers.provider);
-      const model = (await market.getFunction("interestRateModel")()) as string;
-      const configurator = await aStrangersOldCode(world);
-      const snapshot = await connection.networkHelpers.takeSnapshot();
-
-      await connection.networkHelpers.setCode(model, "0x60205ff3");
-      await connection.networkHelpers.setCode(configurator, "0x00");
-      const told = [
-        await review([act(model, "setLens(address)", strange)]),
-        await review([act(configurator, "setLens(address,address)", pool.address, strange)]),
-      ];
-      await snapshot.restore();
-
-      for (const one of told)
-        expect([one.class, one.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
     });
 
     it("is only Elevated with an unknown function that names the pool's own market", async () => {
@@ -225,47 +213,9 @@ describe("A proposal that plants unknown code", function () {
     }
   });
 
-  it("is Strict with an unknown function of a feed behind an adapter, a reserve's rate model, or a contract that is told any contract of Aave", async () => {
-    const world = await aDaoOverAave();
-    const { networkHelpers } = world.connection;
-    const { pool, oracle, tokens } = world.aave;
-    const [strange, inner, configurator] = [
-      await aStrangersOldCode(world),
-      await aStrangersOldCode(world),
-      await aStrangersOldCode(world),
-    ];
-    const {
-      interestRateStrategyAddress: model,
-      aTokenAddress,
-      variableDebtTokenAddress,
-    } = await pool.getReserveData(tokens["LINK"]!);
-    const provider = await pool.ADDRESSES_PROVIDER();
-
-    // The adapter answers every call with the address of its feed.
-    const adapter = await oracle.getSourceOfAsset(tokens["LINK"]!);
-    await networkHelpers.setCode(adapter, concat(["0x73", inner, "0x5f5260205ff3"]));
-    for (const target of [inner, model, configurator]) await networkHelpers.setCode(target, "0x00");
-
-    const unrelated = await world.review([act(configurator, "setLens(address,address)", strange, strange)]);
-    expect(unrelated.class).to.equal("Elevated");
-
-    for (const action of [
-      act(inner, "setLens(address)", strange),
-      act(model, "setLens(address)", strange),
-      act(configurator, "setLens(bytes)", concat([provider, strange])),
-      ...[provider, model, aTokenAddress, variableDebtTokenAddress, adapter, inner].map((told) =>
-        act(configurator, "setLens(address,address)", told, strange),
-      ),
-    ]) {
-      const told = await world.review([action]);
-
-      expect([told.class, told.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
-    }
-  });
-
   it("is Strict with a Vault V2's cap for a market whose oracle it does not read yet, or an unknown function of one that it reads", async () => {
     const connection = await network.create();
-    const { vault, address, steth, capIdData, lend } = await deployVaultV2(connection);
+    const { vault, address, route, steth, capIdData, lend } = await deployVaultV2(connection);
     await lend(steth, 1_000_000n);
     const world = await aDaoOver(connection, address);
     await vault.setCurator(world.timelock);
@@ -285,13 +235,11 @@ describe("A proposal that plants unknown code", function () {
 
     const idData = capIdData({ ...steth, params: { ...steth.params, oracle } });
     const relative = vault.interface.encodeFunctionData("increaseRelativeCap", [idData, parseEther("1")]);
-    await connection.networkHelpers.setCode(oracle, "0x00");
-    await connection.networkHelpers.setCode(steth.params.oracle, concat(["0x73", oracle, "0x5f5260205ff3"]));
 
     for (const action of [
       act(address, "submit(bytes)", relative),
       act(steth.params.oracle, "setMode(uint256)", 2),
-      act(oracle, "setMode(uint256)", 2),
+      act(route, "setLens(address)", oracle),
     ])
       expect((await world.review([action])).class, action.data).to.equal("Strict");
   });
