@@ -76,19 +76,21 @@ const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolea
 
 /**
  * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. No list has all
- * that a pool runs or reads. So beside a watched pool, an unknown function counts as such a setter on any contract that operators
- * have not vouched for, unless it provably names no stranger. On a pool's oracle or price source it always does.
+ * that a pool runs or reads. So beside a watched pool, an unknown function counts as such a setter on any contract, unless it
+ * provably names no stranger. On a pool's oracle or price source it always does.
  */
 function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
   const { pools = [] } = isRemote ? {} : (snapshot.simulation ?? {});
-  const isVouchedFor = snapshot.contracts[target]?.verified === true;
+  const watched = pools.filter(({ isWatched }) => isWatched);
 
-  return pools.some(({ isWatched, parts, tokens, markets = [], oracles = [] }) => {
-    const mayReachPool = parts.includes(target) || markets.includes(target) || (isWatched && !isVouchedFor);
-    const isKnown = (one: Hex): boolean =>
-      [...parts, ...tokens, ...oracles].includes(one) || isOwn(one, snapshot);
+  // Anybody's contract can pass for a pool, so one that is not watched vouches only for calls to itself.
+  return pools.some((pool) => {
+    const { isWatched, parts, markets = [], oracles = [] } = pool;
+    const known = [pool, ...watched].flatMap((one) => [...one.parts, ...one.tokens, ...(one.oracles ?? [])]);
+    const isKnown = (one: Hex): boolean => known.includes(one) || isOwn(one, snapshot);
+    const mayReach = isWatched || parts.includes(target) || markets.includes(target);
 
-    return oracles.includes(target) || (mayReachPool && !namesOnly(body, isKnown));
+    return oracles.includes(target) || (mayReach && !namesOnly(body, isKnown));
   });
 }
 

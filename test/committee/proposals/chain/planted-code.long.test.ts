@@ -103,7 +103,7 @@ describe("A proposal that plants unknown code", function () {
         ).to.equal("Strict");
     });
 
-    it("is Strict on any contract that operators have not vouched for, whether the call reverts or not", async () => {
+    it("is Strict on any contract, also one that operators vouch for, whether the call reverts or not", async () => {
       const registry = await aStrangersOldCode(world);
       const review = (name: string, settings = {}) =>
         world.review([act(registry, `${name}(address)`, strange)], settings);
@@ -118,8 +118,8 @@ describe("A proposal that plants unknown code", function () {
         act(registry, "setTier(address,uint256)", world.pool.address, 1),
       ]);
 
-      expect([reverting.class, idle.class]).to.deep.equal(["Strict", "Strict"]);
-      expect([vouchedFor.class, ofNumbers.class]).to.deep.equal(["Elevated", "Elevated"]);
+      expect([reverting.class, idle.class, vouchedFor.class]).to.deep.equal(["Strict", "Strict", "Strict"]);
+      expect(ofNumbers.class).to.equal("Elevated");
     });
 
     it("takes a grant of XVS for a payment, and weighs it against the stock", async () => {
