@@ -75,22 +75,22 @@ const namesOnly = (body: Hex | null, isKnown: (address: Hex) => boolean): boolea
   });
 
 /**
- * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. So an unknown
- * function counts as one on a pool's oracle or price source. On its other contracts it does unless it provably names no stranger,
- * and so it does on any contract that is told one of them, as a configurator is. Where the calls revert, which a stranger's
- * code can choose, nothing shows which contracts are the pool's.
+ * Forks have many setters of code and of sources, and what they set shows in no reading until its owner chooses. No list has all
+ * that a pool runs or reads. So beside a watched pool, an unknown function counts as such a setter on any contract, unless it
+ * provably names no stranger. On a pool's oracle or price source it always does.
  */
 function mayPlantCode({ target, body, isRemote }: DecodedCall, snapshot: ProposalSnapshot): boolean {
-  const { pools = [], reverts = null } = isRemote ? {} : (snapshot.simulation ?? {});
+  const { pools = [] } = isRemote ? {} : (snapshot.simulation ?? {});
+  const watched = pools.filter(({ isWatched }) => isWatched);
 
-  return pools.some(({ pool, isWatched, parts, tokens, markets = [], oracles = [] }) => {
-    const isTold = [pool, ...parts].some((part) => body?.includes(part.slice(2)));
-    const mayConfigure = isWatched && (reverts !== null || isTold);
-    const isOfPool = parts.includes(target) || markets.includes(target) || mayConfigure;
-    const isKnown = (one: Hex): boolean =>
-      parts.includes(one) || tokens.includes(one) || isOwn(one, snapshot);
+  // Anybody's contract can pass for a pool, so one that is not watched vouches only for calls to itself.
+  return pools.some((pool) => {
+    const { isWatched, parts, markets = [], oracles = [] } = pool;
+    const known = [pool, ...watched].flatMap((one) => [...one.parts, ...one.tokens, ...(one.oracles ?? [])]);
+    const isKnown = (one: Hex): boolean => known.includes(one) || isOwn(one, snapshot);
+    const mayReach = isWatched || parts.includes(target) || markets.includes(target);
 
-    return oracles.includes(target) || (isOfPool && !namesOnly(body, isKnown));
+    return oracles.includes(target) || (mayReach && !namesOnly(body, isKnown));
   });
 }
 

@@ -103,15 +103,23 @@ describe("A proposal that plants unknown code", function () {
         ).to.equal("Strict");
     });
 
-    it("is Strict on any contract where the proposal reverts, which a stranger's code can choose", async () => {
+    it("is Strict on any contract, also one that operators vouch for, whether the call reverts or not", async () => {
       const registry = await aStrangersOldCode(world);
-      const listing = [act(registry, "addMarket(address)", strange)];
-      const reverting = await world.review(listing);
+      const review = (name: string, settings = {}) =>
+        world.review([act(registry, `${name}(address)`, strange)], settings);
+      const reverting = await review("addMarket");
 
       await world.connection.networkHelpers.setCode(registry, "0x00");
-      const idle = await world.review([act(registry, "addMarkets(address)", strange)]);
+      const [idle, vouchedFor] = [
+        await review("addMarkets"),
+        await review("addVault", { verified: [lowerHex(registry)] }),
+      ];
+      const ofNumbers = await world.review([
+        act(registry, "setTier(address,uint256)", world.pool.address, 1),
+      ]);
 
-      expect([reverting.class, idle.class]).to.deep.equal(["Strict", "Elevated"]);
+      expect([reverting.class, idle.class, vouchedFor.class]).to.deep.equal(["Strict", "Strict", "Strict"]);
+      expect(ofNumbers.class).to.equal("Elevated");
     });
 
     it("takes a grant of XVS for a payment, and weighs it against the stock", async () => {
@@ -126,29 +134,27 @@ describe("A proposal that plants unknown code", function () {
         review([act(pool.address, "_grantXVS(address,uint256)", opponent.address, parseEther(amount))]);
       const [small, whole] = [await grant("100"), await grant("1000000")];
 
+      const decoy = act(pool.address, "_grantComp(address,uint256)", opponent.address, 0).data;
+      const idle = await aStrangersOldCode(world);
+      await connection.networkHelpers.setCode(idle, "0x00");
+      const hidden = await review([
+        act(
+          idle,
+          "schedule(address,uint256,bytes,bytes32,bytes32,uint256)",
+          pool.address,
+          0,
+          decoy,
+          ZeroHash,
+          ZeroHash,
+          0,
+        ),
+        act(pool.address, "_grantXVS(address,uint256)", opponent.address, parseEther("1000000")),
+      ]);
+
+      expect(hidden.class).to.equal("Strict");
+      expect(hidden.does.join()).to.contain("1,000,000 XVS");
       expect(small.does.join()).to.contain("100 XVS");
       expect(scoreProposal(whole.snapshot).scoreBps).to.be.above(scoreProposal(small.snapshot).scoreBps);
-    });
-
-    it("is Strict with an unknown function of a rate model, or of a contract that is told the pool", async () => {
-      const { connection, pool, weth, review } = world;
-      const abi = ["function interestRateModel() view returns (address)"];
-      const market = new Contract(weth.address, abi, connection.ethers.provider);
-      const model = (await market.getFunction("interestRateModel")()) as string;
-      const configurator = await aStrangersOldCode(world);
-      const snapshot = await connection.networkHelpers.takeSnapshot();
-
-      // It answers every call with a zero.
-      for (const target of [model, configurator])
-        await connection.networkHelpers.setCode(target, "0x60205ff3");
-      const told = [
-        await review([act(model, "setLens(address)", strange)]),
-        await review([act(configurator, "setLens(address,address)", pool.address, strange)]),
-      ];
-      await snapshot.restore();
-
-      for (const one of told)
-        expect([one.class, one.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
     });
 
     it("is only Elevated with an unknown function that names the pool's own market", async () => {
@@ -207,36 +213,9 @@ describe("A proposal that plants unknown code", function () {
     }
   });
 
-  it("is Strict with an unknown function of a feed behind an adapter, a reserve's rate model, or a contract that is told Aave's provider", async () => {
-    const world = await aDaoOverAave();
-    const { networkHelpers } = world.connection;
-    const { pool, oracle, tokens } = world.aave;
-    const [strange, inner, configurator] = [
-      await aStrangersOldCode(world),
-      await aStrangersOldCode(world),
-      await aStrangersOldCode(world),
-    ];
-    const model = (await pool.getReserveData(tokens["LINK"]!)).interestRateStrategyAddress;
-
-    // The adapter answers every call with the address of its feed, and the others with a zero.
-    const adapter = await oracle.getSourceOfAsset(tokens["LINK"]!);
-    await networkHelpers.setCode(adapter, concat(["0x73", inner, "0x5f5260205ff3"]));
-    for (const target of [inner, model, configurator]) await networkHelpers.setCode(target, "0x60205ff3");
-
-    for (const action of [
-      act(inner, "setLens(address)", strange),
-      act(model, "setLens(address)", strange),
-      act(configurator, "setLens(address,address)", await pool.ADDRESSES_PROVIDER(), strange),
-    ]) {
-      const told = await world.review([action]);
-
-      expect([told.class, told.snapshot.simulation?.reverts]).to.deep.equal(["Strict", null]);
-    }
-  });
-
-  it("is Strict with a Vault V2's cap for a market whose oracle it does not read yet", async () => {
+  it("is Strict with a Vault V2's cap for a market whose oracle it does not read yet, or an unknown function of one that it reads", async () => {
     const connection = await network.create();
-    const { vault, address, steth, capIdData, lend } = await deployVaultV2(connection);
+    const { vault, address, route, steth, capIdData, lend } = await deployVaultV2(connection);
     await lend(steth, 1_000_000n);
     const world = await aDaoOver(connection, address);
     await vault.setCurator(world.timelock);
@@ -253,6 +232,16 @@ describe("A proposal that plants unknown code", function () {
 
     expect([known.class, strange.class]).to.deep.equal(["Elevated", "Strict"]);
     expect(strange.does.join()).to.contain("a market against");
+
+    const idData = capIdData({ ...steth, params: { ...steth.params, oracle } });
+    const relative = vault.interface.encodeFunctionData("increaseRelativeCap", [idData, parseEther("1")]);
+
+    for (const action of [
+      act(address, "submit(bytes)", relative),
+      act(steth.params.oracle, "setMode(uint256)", 2),
+      act(route, "setLens(address)", oracle),
+    ])
+      expect((await world.review([action])).class, action.data).to.equal("Strict");
   });
 
   it("is Strict behind a price source of Aave that is a proxy", async () => {
