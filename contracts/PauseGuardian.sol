@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {ICommitteeHolder} from "./interfaces/ICommitteeHolder.sol";
+import {ILendingPauseAdapter} from "./interfaces/ILendingPauseAdapter.sol";
 import {Rung} from "./interfaces/IPauseAdapter.sol";
 import {IPauseGuardian} from "./interfaces/IPauseGuardian.sol";
 import {IPoolWidePauseAdapter} from "./interfaces/IPoolWidePauseAdapter.sol";
@@ -38,6 +39,7 @@ import {MarketId} from "./types/MarketId.sol";
 ///   raise by this contract are dead after it: none outlives the DAO's undoing of that raise. An order works again if
 ///   others move the ladder away and back, unless `voidOrders` is called. Only an asset's own switch shows the DAO's
 ///   decision: while an adapter says that a shared switch has undone a freeze, the rungs up to Freeze count as armed.
+///   A freeze that leaves the pool lending neither spends nor hides the rungs below it.
 /// - G5 For each market, no stretch as long as the budget's period holds more raises on scores than the budget, nor more
 ///   emergency raises to one rung than theirs. An order for a lower rung spends nothing of a higher rung's budget. Where
 ///   no round was counted for `silence`, all authority over the market ends until the DAO sets a policy; the DAO's own
@@ -167,25 +169,24 @@ contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTr
         // Check:
         _requireSelf();
         Policy memory policy = policyOf(marketId);
-        BreachLadder.State memory state = _states[marketId];
-        Rung wanted = _armIfUndone(policy, state).due(policy.rungs);
+        Rung wanted = _armIfUndone(policy, _states[marketId]).due(policy.rungs);
         // The market stands twice in the batch.
         if (wanted == Rung.None) return Reason.RoundAlreadyUsed;
-        Rung from = policy.adapter.rungOf(policy.target, policy.asset);
+        Rung from = _rungToward(policy, wanted);
         if (from >= wanted) {
             // Effect: the breach has what it asked for, and must not undo a later reset by the DAO.
-            _spend(marketId, state, wanted);
+            _spend(marketId, policy, wanted);
             return Reason.AlreadyThere;
         }
         if (_raisesLeft(marketId, policy) == 0) return Reason.BudgetSpent;
 
         // Effect:
-        _spend(marketId, state, wanted);
         _raises[marketId].add(1);
         _orders[marketId].void(marketId);
 
-        // Interaction:
+        // Interaction: only afterwards does the pool show which rungs have had their effect.
         Rung to = _raise(policy, wanted);
+        _spend(marketId, policy, wanted);
         (IRiskOracle.ScoreRecord memory record, ) = oracle.score(marketId);
         emit RungRaised({
             marketId: marketId,
@@ -205,13 +206,12 @@ contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTr
         // Check:
         MarketId marketId = order.marketId;
         Policy memory policy = _known(marketId);
-        Rung from = policy.adapter.rungOf(policy.target, policy.asset);
+        Rung from = _rungToward(policy, order.rung);
         if (from >= order.rung) {
             emit MarketSkipped(marketId, Reason.AlreadyThere, "");
             return;
         }
-        BreachLadder.State memory state = _states[marketId];
-        _orders[marketId].checkTerms(order, policy, state, from);
+        _orders[marketId].checkTerms(order, policy, _states[marketId], from);
         if (_ordersLeft(marketId, policy, order.rung) == 0) {
             revert EmergencyBudgetSpent(marketId, policy.emergency.budget);
         }
@@ -223,13 +223,13 @@ contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTr
             signatures: signatures
         });
 
-        // Effect: the rungs count as having had their effect, so that no score undoes the DAO's reset.
-        _spend(marketId, state, order.rung);
+        // Effect:
         _orders[marketId].spend(order.rung);
         _orders[marketId].void(marketId);
 
-        // Interaction:
+        // Interaction: the rungs then count as having had their effect, so that no score undoes the DAO's reset.
         Rung to = _raise(policy, order.rung);
+        _spend(marketId, policy, order.rung);
         emit EmergencyRaised({
             marketId: marketId,
             nonce: order.nonce,
@@ -249,7 +249,7 @@ contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTr
         (, reason) = state.follow(policy, marketId, oracle);
         if (reason != Reason.None) return (current, current, reason);
         Rung wanted = state.due(policy.rungs);
-        if (current >= wanted) return (current, current, Reason.AlreadyThere);
+        if (_rungToward(policy, wanted) >= wanted) return (current, current, Reason.AlreadyThere);
         if (_raisesLeft(marketId, policy) == 0) return (current, current, Reason.BudgetSpent);
         return (current, wanted, Reason.None);
     }
@@ -261,6 +261,12 @@ contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTr
     /// @notice The orders for a rung that the budget holds now. Orders for lower rungs have taken none of them.
     function ordersLeft(MarketId marketId, Rung rung) public view returns (uint256) {
         return _ordersLeft(marketId, policyOf(marketId), rung);
+    }
+
+    /// @notice The rung from which a raise to `rung` starts, and which its order names as `from`. That is the rung in force,
+    /// except that a frozen asset stands at None for the lower rungs while its pool still lends.
+    function rungToward(MarketId marketId, Rung rung) external view returns (Rung) {
+        return _rungToward(_known(marketId), rung);
     }
 
     function authorityUntil(MarketId marketId) external view override returns (uint256) {
@@ -304,16 +310,31 @@ contract PauseGuardian is IPauseGuardian, Replaceable, EIP712, ReentrancyGuardTr
         return reason;
     }
 
-    function _spend(MarketId marketId, BreachLadder.State memory state, Rung rung) internal {
-        state.spend(rung);
+    function _spend(MarketId marketId, Policy memory policy, Rung rung) internal {
+        BreachLadder.State memory state = _states[marketId];
+        state.spend(rung >= Rung.Freeze && _isPoolLending(policy) ? Rung.Freeze : Rung.BorrowOff, rung);
         _states[marketId] = state;
         emit RungSpent(marketId, rung);
     }
 
     function _raise(Policy memory policy, Rung wanted) internal returns (Rung to) {
         policy.adapter.raise(policy.target, policy.asset, wanted);
-        to = policy.adapter.rungOf(policy.target, policy.asset);
+        to = _rungToward(policy, wanted);
         if (to < wanted) revert RungNotReached(to, wanted);
+        // No event may show an earlier freeze as the work of a lower rung.
+        if (wanted < Rung.Freeze && to >= Rung.Freeze) to = wanted;
+    }
+
+    /// @dev Below Freeze, a freeze counts only for what it has done in the whole pool.
+    function _rungToward(Policy memory policy, Rung wanted) internal view returns (Rung) {
+        Rung current = policy.adapter.rungOf(policy.target, policy.asset);
+        if (wanted == Rung.None || wanted >= Rung.Freeze || current < Rung.Freeze) return current;
+
+        return _isPoolLending(policy) ? Rung.None : current;
+    }
+
+    function _isPoolLending(Policy memory policy) internal view returns (bool) {
+        return _ask(policy, abi.encodeCall(ILendingPauseAdapter.isPoolLending, ()));
     }
 
     /// @dev Whether a rung would be due if the market's freeze had been undone. Only `raiseOne` may ask the adapter.

@@ -124,8 +124,14 @@ export const guardianAbi = new Abi([
   "function ordersLeft(bytes32 marketId, uint8 rung) view returns (uint256)",
   "function policyOf(bytes32 marketId) view returns ((address adapter, address target, address asset, uint8 budget, uint32 budgetPeriod, uint32 silence, (uint8 ceiling, uint8 signers, uint8 operators, uint8 budget, uint32 validity) emergency, (uint16 enter, uint16 exit, uint8 dwell, uint8 minContributors)[4] rungs))",
   "function preview(bytes32 marketId) view returns (uint8 current, uint8 next, uint8 reason)",
+  "function rungToward(bytes32 marketId, uint8 rung) view returns (uint8)",
   "function stateOf(bytes32 marketId) view returns (bool enabled, uint64 lastRound, uint8[4] counts, bool[4] spent, uint8 raisesLeft)",
   "function trigger(bytes32[] marketIds)",
+]);
+
+export const acceptedGapsAbi = new Abi([
+  "function acceptGap(address guardian, address pool, address asset, uint64 priceBps, uint16 backingBps, uint64 seenAt)",
+  "function gapOf(address guardian, address pool, address asset) view returns (uint64 priceBps, uint16 backingBps, uint64 seenAt)",
 ]);
 
 export const boundAbi = new Abi([

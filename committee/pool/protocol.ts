@@ -90,38 +90,6 @@ export interface Listings {
   /** The calls with which the DAO lifts a freeze of an asset. A word in capitals is for the DAO to fill in. */
   readonly liftOf: (asset: Hex) => readonly string[];
   /**
-   * Where anybody may execute a lifting that was submitted long ago: the block in which the one was submitted that has
-   * ended the asset's freeze. Null if there is none, or if it was not submitted after the given block.
-   */
-  readonly findRaise?:
-    | ((
-        after: bigint,
-        rpc: Pick<Rpc, "send" | "head">,
-        at: PinnedReader,
-        reopening: Reopening,
-      ) => Promise<bigint | null>)
-    | undefined;
-  /** Names the raises of which that lifting consists, for `readRaise`. */
-  readonly nameRaises?:
-    | ((
-        submittedIn: bigint,
-        rpc: Pick<Rpc, "send" | "head">,
-        at: PinnedReader,
-        reopening: Reopening,
-      ) => Promise<readonly Hex[]>)
-    | undefined;
-  /** How far such a lifting is. It is "none" once it is revoked. Where its raises are not known, any of the asset's counts. */
-  readonly readRaise?:
-    | ((
-        asset: Hex,
-        raises: readonly Hex[] | undefined,
-        rpc: Pick<Rpc, "send" | "head">,
-        at: PinnedReader,
-      ) => Promise<"waiting" | "in force" | "none" | "unknown">)
-    | undefined;
-  /** The accounts that may submit such a lifting. */
-  readonly listSubmitters?: ((at: PinnedReader) => Promise<readonly Hex[]>) | undefined;
-  /**
    * Where all freezes of a pool share a switch: whether the one that belongs to this asset alone is set. Only that one shows
    * a decision about the asset. Null where the pool does not say.
    */
@@ -153,14 +121,6 @@ export type ReadSettledLoss = (
   blocks: { readonly from: bigint; readonly to: Block; readonly rpc: Pick<Rpc, "send" | "block"> },
   at: PinnedReader,
 ) => Promise<number>;
-
-export interface Reopening {
-  readonly asset: Hex;
-  /** The block in which its freeze ended, at which the reader is pinned. */
-  readonly block: bigint;
-  /** Reads the block before it. */
-  readonly before: PinnedReader;
-}
 
 export interface Listing {
   readonly asset: Hex;

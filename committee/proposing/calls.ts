@@ -12,13 +12,14 @@ import type { ProposalAction } from "../proposals/snapshot.ts";
 import { planConditions } from "./conditions.ts";
 import type { ProposalFile } from "./file/proposal-file.ts";
 import { planFundWish } from "./fund-calls.ts";
+import { planGaps } from "./gap-calls.ts";
 import { findAsset, openPool, planPoolWishes } from "./pool-calls.ts";
 import type { ListedAsset } from "./pool-calls.ts";
 import { findEditor, protectRepeated } from "./unnamed-values.ts";
 import type { Wish, Wishes } from "./wishes.ts";
 
 export interface Calls {
-  /** Conditions come first, then the pool, the funds, and the calls of a file. */
+  /** Conditions come first, then accepted gaps, the pool, the funds, and the calls of a file. */
   readonly actions: readonly ProposalAction[];
   /** Of the markets and the gates that they name. */
   readonly names: Readonly<Record<string, string>>;
@@ -33,11 +34,14 @@ interface Plan extends Calls {
 }
 
 /** What a proposal has besides its changes of a pool, and what those need. */
-export interface Others extends Partial<Pick<Wishes, "funds" | "conditions">> {
+export interface Others extends Partial<Pick<Wishes, "funds" | "gaps" | "conditions">> {
   readonly file?: ProposalFile | undefined;
   /** Makes the calls. Lines about funds need it. */
   readonly executor?: Hex;
   readonly chainId?: number;
+  /** Lines that accept a gap need the `PauseGuardian`, and the time of the block in unix seconds. */
+  readonly guardian?: Hex | undefined;
+  readonly now?: bigint;
   /** Tokens that a payment may name by their symbols, besides those of the pool. */
   readonly tokens?: readonly ListedAsset[];
   /** Assets that the pool may have without listing them. */
@@ -99,11 +103,13 @@ export async function callsFor(
   at: PinnedRpc,
   others: Others = {},
 ): Promise<Plan> {
-  const { funds = [], executor = "0x", tokens = [], configurators = [] } = others;
+  const { funds = [], gaps = [], guardian, now, executor = "0x", tokens = [], configurators = [] } = others;
   if (named === undefined && wishes[0] !== undefined)
     throw new ReviewError(`${wishes[0].place} changes a pool, and none is named: add --pool.`);
 
-  const written = wishes.flatMap(({ asset }) => (/^0x[\da-f]{40}$/i.test(asset) ? lowerHex(asset) : []));
+  const written = [...wishes, ...gaps].flatMap(({ asset }) =>
+    /^0x[\da-f]{40}$/i.test(asset) ? lowerHex(asset) : [],
+  );
   const pool = named && (await openPool(named, [...new Set([...(others.assets ?? []), ...written])], at));
   const ways = {
     configurators,
@@ -141,6 +147,7 @@ export async function callsFor(
   const steps = [
     ...conditions.steps,
     ...(protection ?? []),
+    ...(await planGaps(gaps, { pool, guardian, now }, at)),
     ...(ofPool?.steps ?? []),
     ...ofFunds.flatMap((plan) => plan.steps),
   ];

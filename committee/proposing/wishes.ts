@@ -17,6 +17,16 @@ export type FundWish = { readonly place: string; readonly amount: string } & (
   | { readonly kind: "move"; readonly from: string | null; readonly to: string | null }
 );
 
+/** A gap that the nodes are to bear. */
+export interface GapWish {
+  readonly place: string;
+  readonly asset: string;
+  /** The market's price as a share of the pool's. */
+  readonly priceBps: bigint;
+  /** The share of the supply that has a backing. */
+  readonly backingBps: bigint;
+}
+
 export type Condition = NonNullable<Wish["condition"]> & { readonly place: string };
 
 export interface Wishes {
@@ -24,6 +34,7 @@ export interface Wishes {
   readonly description: string;
   readonly wishes: readonly Wish[];
   readonly funds: readonly FundWish[];
+  readonly gaps: readonly GapWish[];
   /** Those that stand alone, or behind a line about funds. */
   readonly conditions: readonly Condition[];
 }
@@ -60,11 +71,16 @@ const REWARDS = toPattern(
 );
 const PAYMENT = toPattern(String.raw`pay (\S+) (\S+) to (\S+)`);
 const MOVE = toPattern(String.raw`move (\S+) from ${VAULT} to ${VAULT}`);
+const GAP = toPattern(
+  String.raw`accept (\S+?)(?:'s)? market price at (.+?) of the pool's(?:,? with a backing of (.+))?`,
+);
 const CONDITION = toPattern(`(?:its|${ASSET}(?:'s)?) score is below (.+)`);
 
 const EXAMPLE = `write it like "WETH's LTV to 81 % if its score is below 30 %", or begin it with > to make it text`;
 const MOST_BYTES = 2 ** 20;
 const LONGEST_LINE = 400;
+/** A pool's price can also be far too low. */
+const MOST_PRICE_PERCENT = 1_000_000n;
 
 /** Lines that begin with # or > are text. Throws a sentence with the line. */
 export const readWishes = (file: string, mayBeEmpty = false): Wishes =>
@@ -93,12 +109,14 @@ export function parseWishes(
 
   const wishes = read.flatMap(({ wish }) => wish ?? []);
   const funds = read.flatMap(({ fund }) => fund ?? []);
-  if (subject !== null && wishes.length + funds.length === 0)
+  const gaps = read.flatMap(({ gap }) => gap ?? []);
+  if (subject !== null && wishes.length + funds.length + gaps.length === 0)
     throw new ReviewError(`${subject} asks for no change: ${EXAMPLE}.`);
 
   return {
     wishes,
     funds,
+    gaps,
     conditions: read.flatMap(({ condition }) => condition ?? []),
     description: lines
       .map((line) => line.replace(/^\s*> ?/, "").trimEnd())
@@ -110,6 +128,7 @@ export function parseWishes(
 interface Line {
   readonly wish?: Wish;
   readonly fund?: FundWish | undefined;
+  readonly gap?: GapWish;
   readonly condition?: Condition;
 }
 
@@ -120,6 +139,9 @@ function readLine(line: string, place: string): Line {
   if (line.length > LONGEST_LINE) refuse();
   if (line.includes(BLANK))
     throw new ReviewError(`${place} lacks a value: write it in the place of "${BLANK}".`);
+
+  const gap = readGap(line, place);
+  if (gap !== null) return { gap };
 
   const [change = "", when, ...more] = line.split(/,? if /i);
   const [matched, scored, bound = ""] = CONDITION.exec(when ?? "") ?? [];
@@ -167,6 +189,18 @@ function readPoolChange(change: string, place: string): Omit<Wish, "place" | "co
   };
 }
 
+function readGap(line: string, place: string): GapWish | null {
+  const [, asset, price = "", backing = "100 %"] = GAP.exec(line) ?? [];
+  if (asset === undefined) return null;
+
+  const priceBps = bpsOf(price, place, MOST_PRICE_PERCENT);
+  const backingBps = bpsOf(backing, place);
+  if (priceBps === 0n || backingBps === 0n)
+    throw new ReviewError(`${place} accepts a share of 0: write at least 0.01 %.`);
+
+  return { place, asset, priceBps, backingBps };
+}
+
 function readFundChange(change: string, place: string): FundWish | null {
   const [, suspended, resumed, rate = ""] = REWARDS.exec(change) ?? [];
   if (suspended !== undefined) return { kind: "rewards", place, gate: suspended, amount: "0" };
@@ -191,12 +225,12 @@ function amountOf(words: string, place: string): string {
   );
 }
 
-function bpsOf(words: string, place: string): bigint {
-  const [, whole, part = ""] = /^(\d{1,3})(?:\.(\d{1,2}))? ?%$/.exec(words) ?? [];
+function bpsOf(words: string, place: string, mostPercent = 100n): bigint {
+  const [, whole, part = ""] = /^(\d{1,7})(?:\.(\d{1,2}))? ?%$/.exec(words) ?? [];
   const bps = whole === undefined ? null : BigInt(whole + part.padEnd(2, "0"));
-  if (bps !== null && bps <= 100_00n) return bps;
+  if (bps !== null && bps <= 100n * mostPercent) return bps;
   throw new ReviewError(
-    `${place} has "${printable(words)}": write a share from 0 to 100 with its sign, such as 78 % or 82.5 %.`,
+    `${place} has "${printable(words)}": write a share from 0 to ${mostPercent} with its sign, such as 78 % or 82.5 %.`,
   );
 }
 

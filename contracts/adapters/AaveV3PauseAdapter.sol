@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.37;
 
+import {ILendingPauseAdapter} from "../interfaces/ILendingPauseAdapter.sol";
 import {IPauseAdapter, Rung} from "../interfaces/IPauseAdapter.sol";
 import {IAavePool} from "../interfaces/aave/IAavePool.sol";
 import {IAavePoolAddressesProvider} from "../interfaces/aave/IAavePoolAddressesProvider.sol";
@@ -30,7 +31,7 @@ import {AaveReserve} from "../libraries/adapters/AaveReserve.sol";
 /// withdraw, and keepers can deleverage: a freeze ends top-ups, and an LTV of 0 holds back a borrower's other collateral. An
 /// eMode category has its own list of what can be borrowed, which stays. Freeze and Pause answer a fault of one asset, and
 /// leave the lent assets alone.
-contract AaveV3PauseAdapter is IPauseAdapter {
+contract AaveV3PauseAdapter is IPauseAdapter, ILendingPauseAdapter {
     using AaveReserve for uint256;
 
     /// @dev Bits 1 to 4: the whole ladder.
@@ -97,12 +98,18 @@ contract AaveV3PauseAdapter is IPauseAdapter {
         uint256 configuration = AaveReserve.configurationOf(provider, target, asset);
         // Another admin's pause is no freeze: the reserve would be open as soon as that pause is lifted.
         if (configuration.isFrozen()) return configuration.isPaused() ? Rung.Pause : Rung.Freeze;
-        if (configuration.isBorrowingOn()) return Rung.None;
-        for (uint16 id = 0; lentIds >> id != 0; ++id) {
-            if (_stillLent(target, id) != address(0)) return Rung.None;
-        }
+        if (configuration.isBorrowingOn() || isPoolLending()) return Rung.None;
         if (configuration.ltvBps() != 0) return Rung.BorrowOff;
         return _openEModes(target, asset) == 0 ? Rung.LtvZero : Rung.BorrowOff;
+    }
+
+    /// @inheritdoc ILendingPauseAdapter
+    function isPoolLending() public view override returns (bool) {
+        address pool = provider.getPool();
+        for (uint16 id = 0; lentIds >> id != 0; ++id) {
+            if (_stillLent(pool, id) != address(0)) return true;
+        }
+        return false;
     }
 
     function _stopLending(IAavePoolConfigurator configurator, address pool) private {

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {ILendingPauseAdapter} from "../interfaces/ILendingPauseAdapter.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IComet} from "../interfaces/comet/IComet.sol";
 import {CometMarket} from "../libraries/adapters/CometMarket.sol";
@@ -26,7 +27,7 @@ import {GuardedPause} from "../libraries/adapters/GuardedPause.sol";
 /// guardian may, lifting pauses included.
 ///
 /// Trusts: the market to keep its flags.
-contract CometV3PauseAdapter is GuardedPause {
+contract CometV3PauseAdapter is GuardedPause, ILendingPauseAdapter {
     using CometMarket for IComet;
 
     /// @notice The call is none of the adapter's own, and only the multisig's are passed on to the market.
@@ -54,8 +55,7 @@ contract CometV3PauseAdapter is GuardedPause {
 
     function rungOf(address target, address asset) public view override returns (Rung) {
         (bool canDeactivate, bool isDeactivated) = _readDeactivation(comet.infoOf(target, asset).offset);
-        (bool withdrawing, bool transferring) = (!comet.isWithdrawPaused(), !comet.isTransferPaused());
-        bool isClosed = !withdrawing && !transferring;
+        bool isClosed = comet.isWithdrawPaused() && comet.isTransferPaused();
 
         // Where the collateral has a switch of its own, the market's flags are no freeze: they may be lifted for another asset.
         bool isFrozen = canDeactivate ? isDeactivated : isClosed;
@@ -63,9 +63,14 @@ contract CometV3PauseAdapter is GuardedPause {
             bool everything = isClosed && comet.isSupplyPaused() && comet.isAbsorbPaused() && comet.isBuyPaused();
             return everything ? Rung.Pause : Rung.Freeze;
         }
-        if (withdrawing && comet.flags(IComet.isBorrowersWithdrawPaused.selector) == 0) return Rung.None;
-        if (transferring && comet.flags(IComet.isBorrowersTransferPaused.selector) == 0) return Rung.None;
-        return Rung.BorrowOff;
+        return isPoolLending() ? Rung.None : Rung.BorrowOff;
+    }
+
+    /// @inheritdoc ILendingPauseAdapter
+    function isPoolLending() public view override returns (bool) {
+        if (!comet.isWithdrawPaused() && comet.flags(IComet.isBorrowersWithdrawPaused.selector) == 0) return true;
+
+        return !comet.isTransferPaused() && comet.flags(IComet.isBorrowersTransferPaused.selector) == 0;
     }
 
     /// @dev What is set stays set.
@@ -97,6 +102,10 @@ contract CometV3PauseAdapter is GuardedPause {
         uint256 bits;
         (canDeactivate, bits) = comet.tryFlags(IComet.deactivatedCollaterals.selector);
         isDeactivated = (bits >> index) & 1 != 0;
+    }
+
+    function _isLeftOut(Rung rung) internal view override returns (bool) {
+        return rung == Rung.BorrowOff && isPoolLending();
     }
 
     function _supported() internal view override returns (uint8) {

@@ -34,7 +34,7 @@ import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 /// against an overpriced oracle: anyone could buy shares, supply to the market in the vault's name, borrow that back, and
 /// redeem shares that seem worth more. Those who hold shares already can still do so.
 ///
-/// What is idle in a frozen market moves to the vault's idle market, which has no collateral and so no borrower (M1 to M4).
+/// `withdrawIdle` moves what is idle in a frozen market to the vault's idle market, which has no collateral and so no borrower (M1 to M4).
 /// The vault cannot hold money itself: without such a market, or beyond its cap, the money stays and may be borrowed.
 ///
 /// Trusts: the vault to hold its caps. A curator could also raise them past the timelock and move funds to any market;

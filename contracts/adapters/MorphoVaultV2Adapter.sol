@@ -26,7 +26,7 @@ import {WithdrawingFreeze} from "../libraries/adapters/WithdrawingFreeze.sol";
 ///
 /// The one rung: Freeze is cap 0, on the collateral and on each route to a MetaMorpho vault that has a market of it. The
 /// vault lends no more there; if it sends deposits there, they revert. Everybody withdraws, repays and liquidates as before.
-/// What is idle in the collateral's markets goes back into the vault (M1 to M4). So does all that such a MetaMorpho vault
+/// With `withdrawIdle`, what is idle in its markets goes back into the vault (M1 to M4). So does all that such a MetaMorpho vault
 /// can pay out, from whichever market: its shares bear the losses of all. A route that cannot be read is neither closed
 /// nor emptied. It counts among the withdrawal's failures, unless it says that it holds nothing.
 ///

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
+import {ILendingPauseAdapter} from "../interfaces/ILendingPauseAdapter.sol";
 import {IPauseAdapter, Rung} from "../interfaces/IPauseAdapter.sol";
 import {IPoolWidePauseAdapter} from "../interfaces/IPoolWidePauseAdapter.sol";
 import {
@@ -32,7 +33,7 @@ import {VenusSwitches} from "../libraries/adapters/VenusSwitches.sol";
 /// next raise closes it. A market that does not tell its asset blocks no raise, and is frozen with every asset.
 ///
 /// Trusts: the comptroller to obey its own switches, and to lend nothing from a market that it has unlisted.
-contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
+contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter, ILendingPauseAdapter {
     using VenusSwitches for IVenusComptroller;
 
     uint8 private constant SUPPORTED = uint8(
@@ -65,7 +66,7 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
     function rungOf(address target, address asset) public view override(GuardedPause, IPauseAdapter) returns (Rung) {
         (address[] memory all, address[] memory own) = CompoundV2Market.list(address(comptroller), target, asset);
         bool isFrozen = !comptroller.isOpenInAny(own, VenusAction.Mint) && !_isInUse(own);
-        if (comptroller.isLending(isCorePool)) return isFrozen ? Rung.Freeze : Rung.None;
+        if (isPoolLending()) return isFrozen ? Rung.Freeze : Rung.None;
         if (!isFrozen) return Rung.BorrowOff;
 
         VenusAction[4] memory exits = _listExits();
@@ -73,6 +74,11 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
             if (comptroller.isOpenInAny(all, exits[i])) return Rung.Freeze;
         }
         return Rung.Pause;
+    }
+
+    /// @inheritdoc ILendingPauseAdapter
+    function isPoolLending() public view override returns (bool) {
+        return comptroller.isLending(isCorePool);
     }
 
     function _raise(address target, address asset, Rung rung) internal override {
@@ -92,6 +98,10 @@ contract VenusPauseAdapter is GuardedPause, IPoolWidePauseAdapter {
 
         VenusAction[4] memory exits = _listExits();
         for (uint256 i = 0; i < exits.length; ++i) _pause(all, exits[i]);
+    }
+
+    function _isLeftOut(Rung rung) internal view override returns (bool) {
+        return rung == Rung.BorrowOff && isPoolLending();
     }
 
     function _supported() internal pure override returns (uint8) {

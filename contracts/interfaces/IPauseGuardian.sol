@@ -56,7 +56,7 @@ interface IPauseGuardian {
     /// @notice What members sign in an emergency (EIP-712; domain "Breakwater PauseGuardian", version "1"; both rungs
     /// are uint8).
     /// @param rung To raise to.
-    /// @param from The rung in force when it was signed: an order dies when the ladder has been lowered, or raised.
+    /// @param from What `rungToward` answered when it was signed: an order dies when the ladder has been lowered, or raised.
     /// @param nonce From `emergencyStateOf`: each raise, each new policy and `voidOrders` advance it.
     /// @param validUntil Last second in which it can be used.
     /// @param committeeDigest The committee's digest when it was signed: an order dies with any change of the committee
@@ -217,7 +217,8 @@ interface IPauseGuardian {
     event PolicyDisabled(MarketId indexed marketId);
     /// @notice A new round: rounds in a row towards each rung, BorrowOff first, and which rungs are spent.
     event RoundCounted(MarketId indexed marketId, uint64 indexed round, uint8[4] counts, bool[4] spent);
-    /// @notice `rung` and every lower one have had their effect, or stood already.
+    /// @notice `rung` and every lower one have had their effect, or stood already. Where a freeze leaves the pool lending,
+    /// the rungs below Freeze stay as they were.
     event RungSpent(MarketId indexed marketId, Rung rung);
     /// @notice Emitted when the guardian restricts a market on the score of `round`. `from` and `to` are the rungs that
     /// the protocol reports before and after. An emergency order emits `EmergencyRaised` instead.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 pragma solidity ^0.8.19;
 
-/// @notice What a pause adapter has besides where markets cannot be stopped: its freeze withdraws what nobody has borrowed.
+/// @notice What a pause adapter has besides where markets cannot be stopped: after its freeze, anyone withdraws what nobody
+/// has borrowed.
 interface IWithdrawingAdapter {
     /// @notice What came of a withdrawal, in base units of the vault's asset.
     /// @param withdrawn What went back into the vault.
@@ -20,7 +21,7 @@ interface IWithdrawingAdapter {
     event IdleWithdrawn(address indexed asset, Withdrawal withdrawal);
     /// @notice Emitted when a withdrawal of idle assets reverts or runs out of gas. The freeze stays in force, and
     /// anyone may try again with `withdrawIdle`.
-    /// @param lender What lends there for the vault: one of its routes, or itself. Zero where no place was tried.
+    /// @param lender What lends there for the vault: one of its routes, or itself.
     /// @param marketId On Morpho Blue; zero for a whole MetaMorpho vault, or for a route that cannot be read.
     /// @param cause What it reverted with; nothing where it ran out of gas.
     event WithdrawalFailed(address indexed asset, address indexed lender, bytes32 marketId, bytes cause);

@@ -148,6 +148,7 @@ Nothing is sent without --send. docs/governance.md lists what a line can say.`,
       value: ADDRESS,
       about: "the pool, comptroller, market or vault; of Aave also its PoolAddressesProvider",
     },
+    guardian: { value: ADDRESS, about: "the PauseGuardian, for a line that accepts a gap" },
     adapter: {
       value: ADDRESS,
       about: "the steward's adapter, which keeps the ratios that no line names (default on Aave found)",

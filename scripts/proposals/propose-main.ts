@@ -14,6 +14,8 @@ import { readProposalFile } from "../../committee/proposing/file/proposal-file.t
 import type { ProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import { readWishes } from "../../committee/proposing/wishes.ts";
 import type { Wishes } from "../../committee/proposing/wishes.ts";
+import { hasAcceptedGaps } from "../../committee/proposing/gap-calls.ts";
+import { ACCEPTED_GAPS_CREATION } from "../../committee/lib/accepted-gaps.ts";
 import { checkPayees } from "../../committee/proposing/fund-calls.ts";
 import {
   CONDITION_CREATION,
@@ -80,6 +82,8 @@ async function draftProposal({ options, text, calls, key }: Asked, reviewer: Rev
   const plan = await callsFor(wishes, pool && lowerHex(pool), options.condition, dao.at, {
     ...lines,
     file: calls,
+    guardian: options.guardian && lowerHex(options.guardian),
+    now: dao.block.timestamp,
     executor: dao.timelock ?? dao.config.governor,
     ...(dao.chainId !== undefined && { chainId: dao.chainId }),
     tokens: dao.treasury?.map(({ token, symbol }) => ({ asset: lowerHex(token), name: symbol })) ?? [],
@@ -121,25 +125,59 @@ async function draftWithCondition(asked: Asked, reviewer: Reviewer): ReturnType<
 
 /** Without a key, the way out is a file with the transaction that creates the contract. */
 async function askForCondition(options: ProposeOptions, dao: Dao, chainId: number): Promise<string> {
-  const { out, safe } = options;
+  const { out } = options;
   const refusal = `${CONDITION_MISSING} No proposal was written or sent. ${listWaysOut(options)}`;
   if (out === undefined) return refusal;
 
   if (!(await canCreateCondition(dao.at))) return refusal;
 
+  const path = writeCreation({ title: "Create a TermsCondition", ...CONDITION_CREATION }, options, chainId);
+
+  return `${refusal} Or send the transaction in ${path} from any account, or with Safe's Transaction Builder, and run this again.`;
+}
+
+/** Returns the path of the file. */
+function writeCreation(
+  { title, ...creation }: Readonly<{ title: string; to: Hex; data: Hex }>,
+  { out = ".", safe }: ProposeOptions,
+  chainId: number,
+): string {
   const path = join(out, CREATION_FILE);
-  const description = "Create a TermsCondition";
-  const batch = forSafe([CONDITION_CREATION], {
+  const batch = forSafe([creation], {
     name: MARK,
-    description,
+    description: title,
     safe: safe ?? "",
     chainId,
     now: Date.now(),
   });
+
   mkdirSync(out, { recursive: true });
   writeFileSync(path, `${JSON.stringify(batch, null, 2)}\n`);
+  return path;
+}
 
-  return `${refusal} Or send the transaction in ${path} from any account, or with Safe's Transaction Builder, and run this again.`;
+/** A line that accepts a gap cannot be simulated until its contract exists. */
+async function createAcceptedGaps(
+  { options, text, key }: Asked,
+  reviewer: Reviewer,
+  chainId: number,
+): Promise<void> {
+  if (text.gaps.length === 0 || options.guardian === undefined) return;
+
+  const { at } = await reviewer.read();
+  if (await hasAcceptedGaps(at)) return;
+
+  const creation = { title: "Create AcceptedGaps", ...ACCEPTED_GAPS_CREATION };
+  if (options.send && key !== undefined) {
+    await withSender(key, options, async (sender, provider) => {
+      await ensureCreate2Factory(new Wallet(key, provider));
+      await sender.send(creation);
+    });
+    say("Created the contract in which DAOs name the gaps that they accept.");
+  } else if (options.out !== undefined && (await canCreateCondition(at)))
+    throw new ReviewError(
+      `This chain has no AcceptedGaps yet, so no proposal was written. Send the transaction in ${writeCreation(creation, options, chainId)} from any account, and run this again.`,
+    );
 }
 
 async function proposeFile(options: ProposeOptions): Promise<void> {
@@ -156,10 +194,10 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       ...options,
       pool: pool ? [pool] : [],
     });
-    const { dao, plan, newProposal, review, reverts } = await draftWithCondition(
-      { options, text, calls, key },
-      reviewer,
-    );
+    const asked = { options, text, calls, key };
+    await createAcceptedGaps(asked, reviewer, chain.chainId);
+
+    const { dao, plan, newProposal, review, reverts } = await draftWithCondition(asked, reviewer);
     if (out !== undefined) clearFolder(out, options.calls);
     if (!json) process.stdout.write(asText(review));
     if (reverts)

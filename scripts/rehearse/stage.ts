@@ -1,4 +1,5 @@
 // What all drills do with the forked system: leave it as it was, run its nodes, and act in the names of Breakwater's contracts.
+import { vaultAdapterAbi } from "../../committee/lib/abi.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { addressOf, callOf } from "../planning/plan.ts";
@@ -107,7 +108,7 @@ export async function listLadders({ plan, breakwater, input }: OpenDeployment): 
   return ladders;
 }
 
-/** Calls the pause adapter as the guardian does, which skips a rung in force. Rejects if the protocol refuses. */
+/** Calls the pause adapter as the guardian does, and withdraws from a frozen vault as nodes do. Rejects if the protocol refuses. */
 export async function raise(
   { fork }: System,
   { plan, breakwater, input }: OpenDeployment,
@@ -121,6 +122,19 @@ export async function raise(
     addressOf(breakwater.guardian),
     toTransaction(callOf(adapter, "raise", [input.protocol.target, token, rung])),
   );
+  await withdrawIdle({ fork }, { breakwater, input }, token);
+}
+
+/** Sends at once what nodes send in their turn after a vault's freeze. Does nothing on other pools. */
+export async function withdrawIdle(
+  { fork }: Pick<System, "fork">,
+  { breakwater, input }: Pick<OpenDeployment, "breakwater" | "input">,
+  token: Hex,
+): Promise<void> {
+  const vaultAdapter = vaultAdapterAbi.at(addressOf(breakwater.pauseAdapter));
+  if ((await fork.tryView(vaultAdapter.isLendingStopped(input.protocol.target, token))) !== true) return;
+
+  await fork.sendAs(addressOf(breakwater.guardian), vaultAdapter.withdrawIdle(input.protocol.target, token));
 }
 
 /** The ratios and caps that the steward's adapter reads of an asset. */

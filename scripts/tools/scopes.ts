@@ -98,7 +98,7 @@ export const SCOPES: readonly Scope[] = [
     contracts: "{ProposalOracle,governance/!(*Canceller*|GuardianSeat),simulation/!(FundsRehearsal*)}",
     deployedBy: "with `governance`",
     tests: [
-      "{contracts,invariant}/**/{ProposalOracle,*Governor,RiskClasses,RiskSettings,ScoreCondition,TermsCondition,PayloadSimulator}",
+      "{contracts,invariant}/**/{ProposalOracle,*Governor,RiskClasses,RiskSettings,ScoreCondition,TermsCondition,AcceptedGaps,PayloadSimulator}",
       "integration/{governance,feeChange}",
     ],
     guarantees: /^V/,

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { createDice } from "../simulator/dice.ts";
-import { addTimelock, startNode } from "./incidents.ts";
+import { acceptGap, addTimelock, startNode } from "./incidents.ts";
 import type { Execute } from "./incidents.ts";
 import { succeeds } from "./row.ts";
 import { describeRows } from "./suite.ts";
@@ -15,26 +15,13 @@ interface Gap {
   isAccepted: boolean;
 }
 
-/** `gap` is the one that the voters saw on the asset. */
-interface Vote {
-  readonly gap: Gap | null;
-  readonly execute: Execute;
-}
-
-/** The asset for which the guardian last froze the pool. */
-async function findLastOrdered({ guardian, markets }: GuardedPool): Promise<number> {
-  const last = (await guardian.queryFilter(guardian.filters.EmergencyRaised())).at(-1);
-
-  return markets.findIndex(({ id }) => id === last?.args.marketId);
-}
-
 /** Resolves with the number of liftings that were executed beside a gap that nobody had accepted. */
-async function play(guarded: GuardedPool, seed: number, row: string): Promise<number> {
+async function play(guarded: GuardedPool, seed: number): Promise<number> {
   const dice = createDice(seed);
   const queueLifting = await addTimelock(guarded, seed % 2 === 0 ? "Compound" : "OpenZeppelin");
   const node = await startNode(guarded);
   const gaps: (Gap | null)[] = [null, null];
-  const votes: Vote[] = [];
+  const votes: Execute[] = [];
   const story: string[] = [];
   let riskyLiftings = 0;
 
@@ -44,23 +31,24 @@ async function play(guarded: GuardedPool, seed: number, row: string): Promise<nu
       await node.setMarket(place, gaps[place] === null ? 1 : 0.3);
     },
     async vote(place: number): Promise<void> {
-      // Where the same call lifts every freeze, a vote is about the asset for which the pool was frozen.
-      const gap = gaps[row === "comet" ? await findLastOrdered(guarded) : place] ?? null;
-
       // A vault refuses a submission that waits already.
       const execute = await queueLifting(place).catch(() => null);
       if (execute === null) return;
-      votes.push({ gap, execute });
+      votes.push(execute);
 
-      // Here the submission itself is the lifting.
-      if (row === "metaMorpho") {
-        if (gap !== null) gap.isAccepted = true;
-        await node.react();
-      }
+      // On MetaMorpho, the submission itself is the lifting.
+      await node.react();
+    },
+    async accept(place: number): Promise<void> {
+      const gap = gaps[place];
+      if (gap == null) return;
+
+      await acceptGap(guarded, place, 30);
+      gap.isAccepted = true;
+      await node.react();
     },
     async execute(): Promise<void> {
-      const [{ gap, execute }] = votes.splice(dice.between(0, votes.length - 1), 1) as [Vote];
-      if (gap !== null) gap.isAccepted = true;
+      const [execute] = votes.splice(dice.between(0, votes.length - 1), 1) as [Execute];
 
       // A pool may refuse to open what is open.
       if ((await succeeds(execute())) && gaps.some((one) => one?.isAccepted === false)) riskyLiftings += 1;
@@ -76,7 +64,16 @@ async function play(guarded: GuardedPool, seed: number, row: string): Promise<nu
   };
 
   while (story.length < STEPS) {
-    const step = dice.pick(["move", "move", "vote", "vote", "execute", "execute", "restart"] as const);
+    const step = dice.pick([
+      "move",
+      "move",
+      "vote",
+      "vote",
+      "execute",
+      "execute",
+      "accept",
+      "restart",
+    ] as const);
     const place = dice.between(0, 1);
     if (step === "execute" && votes.length === 0) continue;
 
@@ -92,10 +89,10 @@ async function play(guarded: GuardedPool, seed: number, row: string): Promise<nu
   return riskyLiftings;
 }
 
-describeRows("Random orders of two incidents, votes, executions and restarts", (open, name) => {
-  it("W6 leave each gap that no vote has accepted frozen, or reported once the budget is spent", async () => {
+describeRows("Random orders of two incidents, votes, executions and restarts", (open) => {
+  it("W6 leave each gap that the DAO has not named frozen, or reported once the budget is spent", async () => {
     let riskyLiftings = 0;
-    for (const seed of SEEDS) riskyLiftings += await play(await open(), seed, name);
+    for (const seed of SEEDS) riskyLiftings += await play(await open(), seed);
 
     expect(riskyLiftings).to.be.above(0);
   });

@@ -1,18 +1,19 @@
 // Incidents on a guarded pool, before a node that decides on freezes with the code that we ship.
-import { ZeroAddress, ZeroHash, toBeHex } from "ethers";
+import { ZeroHash, toBeHex } from "ethers";
 import { findMarket, isFrozen } from "../../committee/jobs/tripwires/freeze-order.ts";
 import { Freezes } from "../../committee/jobs/tripwires/freezes.ts";
 import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
-import { safeAbi } from "../../committee/jobs/tripwires/sent-calls.ts";
 import { pin } from "../../committee/jobs/tripwires/watcher.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import { askChain } from "../../scripts/local-chain/rpc.ts";
+import { callsFor } from "../../committee/proposing/calls.ts";
+import { parseWishes } from "../../committee/proposing/wishes.ts";
 import { aStore } from "../committee/jobs/tripwires/aScriptedPool.ts";
 import { NEVER, aWatcher } from "../committee/jobs/tripwires/aWatchedPool.ts";
+import { addAcceptedGaps } from "../fixtures/acceptedGaps.ts";
 import { deployCompoundTimelock } from "../fixtures/adapters/compoundTimelock.ts";
 import type { Tamper } from "../fixtures/committee/hardhatEndpoint.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
-import { encodeLines, prepareLines, readAlertsLifting } from "./owner.ts";
+import { encodeLines, pinHead, prepareLines, readAlertsLifting } from "./owner.ts";
 import type { OwnersCall } from "./owner.ts";
 import { toUnits } from "./row.ts";
 import type { GuardedPool } from "./suite.ts";
@@ -75,51 +76,26 @@ export async function addTimelock(
   };
 }
 
-/** What a stranger can add to any block: calls of the pool in its own name, and in that of each account that the block shows. */
-function addForgeries({ connection, pool }: GuardedPool): Tamper {
-  const target = pool.governed[0]!.target as string;
+/** The guardian's DAO makes the call that `propose` writes for a market price of so many per cent of the pool's. */
+export async function acceptGap(guarded: GuardedPool, place: number, percent: number): Promise<void> {
+  const { connection, pool, guardian, markets } = guarded;
+  await addAcceptedGaps(connection);
+  await connection.networkHelpers.mine();
 
-  async function readBlock(params: readonly unknown[]): Promise<unknown> {
-    const block = (await connection.provider.request({ method: "eth_getBlockByNumber", params })) as {
-      transactions: Record<"from" | "to" | "input", string>[];
-    };
+  const line = `accept ${markets[place]!.subject}'s market price at ${percent} % of the pool's`;
+  const { gaps } = parseWishes(line, () => "The line", "The text");
+  const { actions } = await callsFor([], lowerHex(pool.address), undefined, await pinHead(guarded), {
+    gaps,
+    guardian: lowerHex(await guardian.getAddress()),
+    now: BigInt(await connection.networkHelpers.time.latest()),
+  });
 
-    const forged = block.transactions.flatMap(({ from, to, input }) => {
-      const wrapped = safeAbi
-        .at(target)
-        .execTransaction(target, 0, input, 0, 0, 0, 0, ZeroAddress, ZeroAddress, "0x").data;
-      return [
-        { to: target, input },
-        { to, input: wrapped },
-        { to: from, input: wrapped },
-      ].map((call) => ({ ...call, from: toBeHex(0xbad, 20) }));
-    });
-    return { ...block, transactions: [...forged, ...block.transactions] };
-  }
-
-  return (method, params) =>
-    method === "eth_getBlockByNumber" && params[1] === true ? readBlock(params) : undefined;
-}
-
-/** For so many blocks geth keeps the state by default. */
-export const KEPT_BLOCKS = 128;
-
-/** An endpoint that is no archive. */
-export function forgetOldState({ connection: { ethers, provider } }: GuardedPool): Tamper {
-  async function call(params: readonly unknown[]): Promise<unknown> {
-    const place = params[1] as string | { readonly blockHash: string };
-    const block = await ethers.provider.getBlock(typeof place === "string" ? place : place.blockHash);
-    if (block!.number < (await ethers.provider.getBlockNumber()) - KEPT_BLOCKS)
-      throw new Error("missing trie node");
-
-    return askChain(provider, "eth_call", params, "hardhat");
-  }
-
-  return (method, params) => (method === "eth_call" ? call(params) : undefined);
+  const dao = await connection.ethers.provider.getSigner();
+  for (const { target, calldata } of actions) await dao.sendTransaction({ to: target, data: calldata });
 }
 
 /** A node with a reference feed for each collateral. A quorum signs whatever it would sign. */
-export async function startNode(guarded: GuardedPool, tamper: Tamper = addForgeries(guarded)) {
+export async function startNode(guarded: GuardedPool, tamper: Tamper = () => undefined) {
   const { connection, pool, markets, multicall } = guarded;
   const { ethers, networkHelpers } = connection;
   const guardian = lowerHex(await guarded.guardian.getAddress());

@@ -98,8 +98,13 @@ async function guard(row: Row) {
 
   /** A quorum orders a rung for the first or the second collateral. */
   async function order(rung: bigint, place = 0): Promise<void> {
-    const signed = await anOrder(signing, markets[place]!.id, { rung, from: await readRung(place) });
+    const { id, subject } = markets[place]!;
+    const signed = await anOrder(signing, id, { rung, from: await guardian.rungToward(id, rung) });
     await guardian.emergencyRaise(signed, await signedBy(signing, signed, QUORUM));
+
+    // On a Morpho vault, nodes send this next.
+    if (pool.handOver === null)
+      await (await ethers.getContractAt("IWithdrawingAdapter", pauseAdapter)).withdrawIdle(target, subject);
   }
 
   const contracts = { oracle, committee, steward, guardian, multicall, pauseAdapter, collateralAdapter };

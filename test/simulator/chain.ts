@@ -54,6 +54,7 @@ export class Chain {
       ladder,
       priced: 1,
       accepted: 1,
+      acceptedAt: 0,
       feedFaults: {},
     };
     this.blocks = [{ number: 0, hash: dice.hex(32), parent: null, time: GENESIS, state }];
@@ -135,6 +136,7 @@ export class Chain {
       ladder: isLifted ? { ...ladder, rung: 0 } : ladder,
       priced,
       accepted: priced === 1 ? 1 : isLifted ? state.priced : state.accepted,
+      acceptedAt: isLifted && priced !== 1 ? this.head.time : state.acceptedAt,
       feedFaults: this.feedFaults,
     };
   }

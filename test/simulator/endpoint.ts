@@ -8,7 +8,6 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import type { Chain } from "./chain.ts";
 import { execute, isTransaction, revertData } from "./contracts.ts";
 import type { Call } from "./contracts.ts";
-import { aggregate3 } from "./multicall.ts";
 import { AT, CHAIN_ID, DEPLOYER, WATCHED } from "./state.ts";
 import type { Block } from "./state.ts";
 import { read } from "./views.ts";
@@ -32,7 +31,7 @@ interface LogFilter {
   readonly toBlock: Hex;
 }
 
-/** The simulated DAO lifts a freeze without a timelock, so the guardian's raises are the only events that nodes need. */
+/** The guardian's raises are the only events that nodes need. */
 function listRaises(chain: Chain, { address, topics = [], fromBlock, toBlock }: LogFilter): object[] {
   if (address !== AT.guardian) return [];
 
@@ -49,7 +48,7 @@ function listRaises(chain: Chain, { address, topics = [], fromBlock, toBlock }: 
   return logs.filter((log) => [topics[0]].flat().includes(log.topics[0]));
 }
 
-function call(chain: Chain, asked: Call, tag: Tag, isSimulation = false): Hex {
+function call(chain: Chain, asked: Call, tag: Tag): Hex {
   if (isTransaction(asked.data)) {
     const result = execute(asked, chain.pending);
     if (typeof result === "string") throw revert(revertData(result));
@@ -57,22 +56,10 @@ function call(chain: Chain, asked: Call, tag: Tag, isSimulation = false): Hex {
   }
   const block = blockAt(chain, tag);
   if (block === undefined) throw refusal("header not found");
-  if (isSimulation) return simulate(block, asked);
 
   const answer = read(block, asked.to, asked.data);
   if (answer === null) throw revert("0x");
   return answer;
-}
-
-/** A node tries the DAO's lifting from an account, and then reads. */
-function simulate(block: Block, { to, data }: Call): Hex {
-  const { state } = block;
-  const after =
-    to === DEPLOYER
-      ? { ...block, hash: keccakOf(block.hash), state: { ...state, ladder: { ...state.ladder, rung: 0 } } }
-      : block;
-
-  return `0x${aggregate3(data.slice(2), (target, asked) => read(after, target, `0x${asked}`)?.slice(2) ?? null)}`;
 }
 
 function sendRaw(chain: Chain, member: number, raw: Hex): Hex {
@@ -84,26 +71,18 @@ function sendRaw(chain: Chain, member: number, raw: Hex): Hex {
   return hash;
 }
 
-const toJson = ({ number, hash, parent, time, state }: Block) => ({
+const toJson = ({ number, hash, parent, time }: Block) => ({
   number: quantity(number),
   hash,
   parentHash: parent?.hash ?? hash,
   timestamp: quantity(time),
   baseFeePerGas: GWEI,
   gasLimit: quantity(60_000_000),
-  transactions:
-    state.ladder.rung < (parent?.state.ladder.rung ?? 0)
-      ? [{ from: DEPLOYER, to: AT.pool, input: "0x" }]
-      : [],
+  transactions: [],
 });
 
 /** Undefined for a method that is not simulated. */
-function answer(
-  chain: Chain,
-  member: number,
-  method: string,
-  [first, second, override]: readonly unknown[],
-): unknown {
+function answer(chain: Chain, member: number, method: string, [first, second]: readonly unknown[]): unknown {
   switch (method) {
     case "eth_chainId":
       return quantity(CHAIN_ID);
@@ -112,7 +91,7 @@ function answer(
       return block === undefined ? null : toJson(block);
     }
     case "eth_call":
-      return call(chain, first as Call, second as Tag, override !== undefined);
+      return call(chain, first as Call, second as Tag);
     // A node asks at its start whether the contracts are too old. Code that it does not know passes.
     case "eth_getCode":
       return "0x00";

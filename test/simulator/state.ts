@@ -125,6 +125,8 @@ export interface State {
   /** The pool's price as a share of the market's, and that share when the DAO lifted a freeze, until the gap closes. */
   readonly priced: number;
   readonly accepted: number;
+  /** When the DAO named that share, in unix seconds. */
+  readonly acceptedAt: number;
   readonly feedFaults: FeedFaults;
 }
 

@@ -1,5 +1,6 @@
 // What the simulated contracts answer, through Multicall3 or alone. All else reverts.
 import { id } from "ethers";
+import { ACCEPTED_GAPS } from "../../committee/lib/accepted-gaps.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { Cache } from "./keys.ts";
 import { aggregate3, word } from "./multicall.ts";
@@ -117,6 +118,10 @@ const CONTRACTS: Record<Hex, Record<string, View>> = {
   [AT.committee]: COMMITTEE,
   [AT.guardian]: GUARDIAN,
   [AT.pool]: POOL,
+  [ACCEPTED_GAPS]: {
+    "gapOf(address,address,address)": ({ state: { accepted, acceptedAt } }) =>
+      accepted === 1 ? zeros(3) : [Math.round(100_00 / accepted), 100_00, acceptedAt],
+  },
   [AT.adapter]: { "ASSET_TO_USD_AGGREGATOR()": () => [AT.ownFeed] },
   ...Object.fromEntries([AT.BTC, AT.ETH, AT.ownFeed, ...SECOND_FEEDS].map((feed) => [feed, FEED])),
 };

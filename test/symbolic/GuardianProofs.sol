@@ -80,7 +80,7 @@ contract GuardianProofs {
     function check_G4_SpendingSpendsEveryLowerRung(Case calldata c, uint8 rung) external pure {
         vm.assume(rung < 5);
         BreachLadder.State memory state = _state(c);
-        state.spend(Rung(rung));
+        state.spend(Rung.BorrowOff, Rung(rung));
         assert(state.spent == c.spent | ((uint256(1) << rung) - 1));
         assert(state.counts == c.counts);
         assert(state.lastRound == c.lastRound);
@@ -90,7 +90,7 @@ contract GuardianProofs {
     function check_G1_NothingAtOrBelowASpentRungIsDue(Case calldata c, uint8 rung) external pure {
         vm.assume(rung < 5);
         BreachLadder.State memory state = _state(c);
-        state.spend(Rung(rung));
+        state.spend(Rung.BorrowOff, Rung(rung));
         Rung due = state.due(_rungs(c));
         assert(due == Rung.None || uint256(due) > rung);
     }

@@ -51,7 +51,7 @@ const coverFloor = (floor: bigint | null): bigint => (floor === null ? 0n : (33n
 
 /** What stands in where the guardian cannot be asked: the floors of the adapters that we ship. */
 const USUAL_VAULT_GAS: VaultGas = {
-  freeze: coverFloor(4_000_000n),
+  freeze: 0n,
   withdrawal: coverFloor(2_000_000n),
   revocation: REVOKE_GAS,
 };
@@ -102,10 +102,10 @@ async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<Sen
 
   const read = await readVaultGas(guardian, seat, signal).catch(() => null);
   const { freeze, withdrawal, revocation } = read ?? USUAL_VAULT_GAS;
-  const vault = read === null ? "a Morpho vault, if the unreadable guardian has one," : "a Morpho vault";
+  const doubt = read === null ? ", if the unreadable guardian has one," : "";
   const ofVaults = [
-    { name: `a freeze of ${vault}`, gas: freeze },
-    { name: "a vault's withdrawal", gas: withdrawal },
+    { name: "a freeze of a Morpho vault", gas: freeze },
+    { name: `a vault's withdrawal${doubt}`, gas: withdrawal },
     { name: "a vault's revocation", gas: revocation },
   ];
   return [...(hooks === undefined ? [] : [raise]), ...orders, ...ofVaults.filter(({ gas }) => gas > 0n)];
@@ -113,7 +113,7 @@ async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<Sen
 
 const findGuardian = ({ hooks, chain }: Config): Hex | undefined => hooks?.guardian ?? chain.guardian;
 
-/** A vault's adapter reverts below a floor of gas, however little the call then uses. */
+/** A vault's adapter reverts below a floor of gas, however little the call then uses. Since 0.10.0 a freeze has none. */
 async function readVaultGas(
   guardian: Hex,
   { config, rpc, roster }: Seat,

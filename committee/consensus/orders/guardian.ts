@@ -71,9 +71,12 @@ async function readLadder(
     readView(ask.emergencyStateOf(marketId), at),
     readView(ask.authorityUntil(marketId), at),
   ]);
-  const [ordersLeft, supported] = await Promise.all([
+  const isBelowFreeze = RUNGS.indexOf(rung) < RUNGS.indexOf("freeze");
+  const [ordersLeft, supported, from] = await Promise.all([
     readView(ask.ordersLeft(marketId, RUNGS.indexOf(rung)), at),
     readOptionalView(pauseAdapterAbi.at(policy.adapter).supportedRungs(policy.target, policy.asset), at),
+    // Only below a freeze can an order start elsewhere than the ladder stands, and not on a guardian of 0.9.0.
+    isBelowFreeze ? readOptionalView(ask.rungToward(marketId, RUNGS.indexOf(rung)), at) : null,
   ]);
   const found = lowerHex(trusted);
   if (found !== committee)
@@ -88,7 +91,7 @@ async function readLadder(
     budgetPeriod,
     emergency,
     hasPolicy: BigInt(adapter) !== 0n,
-    current: rungAt(current),
+    current: rungAt(from ?? current),
     // Absent where the adapter does not say. The simulation before sending decides then.
     ...(supported !== null && { rungs: RUNGS.filter((_, bit) => (supported >> BigInt(bit)) % 2n === 1n) }),
     raisesLeft: Number(ordersLeft),

@@ -3,9 +3,9 @@ import type { Seen } from "./readings.ts";
 import type { Reading, RuleName, Thresholds, Trip } from "./rules.ts";
 import { agree } from "./sources.ts";
 
-/** What stood when the DAO decided to lift a freeze, and so is no reason for another. */
+/** A gap that the DAO has named, and that is therefore no reason for a freeze. */
 export interface Accepted {
-  /** Unix seconds. */
+  /** When the proposer saw it, in unix seconds. No later jump is accepted. */
   readonly at: number;
   /** The market's price as a multiple of the lending pool's. */
   readonly ratio: number;
@@ -67,42 +67,6 @@ const KEPT_CHANGE = 0.005;
 export const areAlike = (a: Accepted, b: Accepted): boolean =>
   Math.abs(a.ratio / b.ratio - 1) <= KEPT_CHANGE && Math.abs(a.cover - b.cover) <= KEPT_CHANGE;
 
-/** What a freeze has seen, oldest first: each entry has stood from its time until now. The first is from the freeze's start. */
-export type Stood = readonly [Accepted, ...Accepted[]];
-
-/** A gap that swings adds an entry with each swing. The oldest stay, since they accept least. */
-const MOST_ENTRIES = 200;
-
-/** Adds what stands now, and narrows each entry to the widest gap of the last ten minutes. */
-export function updateStood(stood: Stood, series: readonly Seen[], limits: Thresholds): Stood {
-  const recent = {
-    ratio: recentValues("ratio", series, CLOSED_SECONDS, limits),
-    cover: recentValues("cover", series, CLOSED_SECONDS, limits),
-  };
-  const narrow = (entry: Accepted, name: keyof typeof FIGURES): number => {
-    const widest = (entry[name] < 1 ? Math.min : Math.max)(...recent[name]);
-    return nearest([entry[name], widest]) || entry[name];
-  };
-
-  const [first, ...later] = stood.map((entry) => ({
-    at: entry.at,
-    ratio: narrow(entry, "ratio"),
-    cover: narrow(entry, "cover"),
-  })) as unknown as Stood;
-  const kept: [Accepted, ...Accepted[]] = [first];
-
-  for (const entry of [...later, standing(series, later.at(-1) ?? first, limits)])
-    if (kept.length < MOST_ENTRIES && !areAlike(entry, kept.at(-1) ?? first)) kept.push(entry);
-
-  return kept;
-}
-
-/** What has stood from a moment of the freeze until now. */
-export const stoodSince = (stood: Stood, at: number): Accepted => ({
-  ...(stood.findLast((entry) => entry.at <= at) ?? stood[0]),
-  at: Math.max(at, stood[0].at),
-});
-
 /** What is left of it as the gap closes. Readings that lack a figure close nothing. */
 export function narrowed(accepted: Accepted, series: readonly Seen[], limits: Thresholds): Accepted {
   const figureOf = (name: keyof typeof FIGURES): number => {
@@ -117,8 +81,7 @@ export function narrowed(accepted: Accepted, series: readonly Seen[], limits: Th
 /**
  * Whether a trip goes beyond what was accepted: the rule must trip again, in the same direction, on what has changed since.
  *
- * - W6 A freeze that the DAO lifted is not ordered again for the gap that stood when the DAO decided, and is ordered again
- *   when the gap is wider by a rule's threshold.
+ * - W6 No freeze is ordered for the gap that the DAO has named, until the gap is wider by a rule's threshold.
  */
 export function isBeyond(
   { at, ratio, cover }: Accepted,

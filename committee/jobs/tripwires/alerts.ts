@@ -1,3 +1,4 @@
+import { describeAcceptance } from "../../lib/accepted-gaps.ts";
 import { id } from "ethers";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { ChainDeps } from "../../node/chain-parts.ts";
@@ -291,4 +292,5 @@ function readJumpPrices({ watcher, asset, rule, trip }: Finding): AlertPrices | 
   return trip.market === undefined ? { poolUsd: price, referenceUsd: trip.expected, at } : null;
 }
 
-const liftOf = ({ lift }: AlertState): string => `The DAO lifts a freeze with: ${lift.join("; ")}.`;
+const liftOf = ({ lift, pool, asset }: AlertState): string =>
+  `The DAO lifts a freeze with: ${lift.join("; ")}. While the cause lasts, nodes freeze again unless the DAO first calls ${describeAcceptance(pool, asset)}.`;

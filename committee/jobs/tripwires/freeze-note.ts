@@ -1,8 +1,8 @@
 // What a node stores about an asset's last freeze, and how each look and a lifting change that.
+import { isDeepStrictEqual } from "node:util";
 import type { Block } from "../../chain/chain-reader.ts";
-import { areAlike, isBeyond, NOTHING, standing, stoodSince, updateStood } from "./accepted.ts";
-import type { Accepted, Stood } from "./accepted.ts";
-import type { Proof } from "./lifting.ts";
+import { areAlike, isBeyond, NOTHING, standing } from "./accepted.ts";
+import type { Accepted } from "./accepted.ts";
 import type { Frozen } from "./freezer.ts";
 import { GAP_RULES } from "./rules.ts";
 import { agree } from "./sources.ts";
@@ -14,20 +14,17 @@ export type WatchedAsset = Pick<Finding, "watcher" | "asset">;
 export interface Note {
   /** Null once the freeze is over. */
   readonly frozen: Freeze | null;
-  /** By the last lifting. */
+  /** What is left of `named` as the gap closes. */
   readonly accepted: Accepted;
+  /** The gap that the DAO has last named on the chain. */
+  readonly named?: Accepted;
   readonly end?: End;
 }
 
 export interface Freeze extends Frozen {
-  /** With `later`, what has stood during the freeze. */
+  /** The gap as it was last known. */
   readonly standing: Accepted;
-  readonly later: readonly Accepted[];
   readonly jump?: Jump | undefined;
-  /** The last look that was stored; null where its time is not known. */
-  readonly seenAt: number | null;
-  /** When the node last came back. */
-  readonly watchedSince?: number;
 }
 
 /** A trip that ends after an hour, and leaves no gap that the node can measure. */
@@ -40,21 +37,15 @@ interface Jump {
 
 /** The block at which this node saw a freeze end. */
 export interface End extends Pick<Block, "number" | "timestamp"> {
-  /** Set where the lifting has not accepted the danger, and the freeze is to come back. */
+  /** Set where the DAO has not accepted the danger, and the freeze is to come back. */
   readonly owed?: "on a trip" | "always";
   /** What the restored freeze takes over, because the node may no longer see it. */
   readonly jump?: Jump | undefined;
   readonly gap?: Accepted;
-  /** Set while the lifting waits in the pool's own timelock, and can be revoked. */
-  readonly waiting?: Pick<Freeze, "jump"> & Pick<Proof, "raises">;
 }
 
 /** A freeze that comes this soon after such a lifting brings the lifted one back. */
 const RESTORING_SECONDS = 3_600n;
-/** The time of the last look is stored this often. */
-const STORING_SECONDS = 60;
-/** A node that was away for this long may have missed that a gap closed. */
-const AWAY_SECONDS = 600 + STORING_SECONDS;
 
 export const isOwed = (end: End | undefined, { timestamp }: Pick<Block, "timestamp">): boolean =>
   end?.owed !== undefined && timestamp - end.timestamp <= RESTORING_SECONDS;
@@ -80,53 +71,36 @@ export function beginFreeze(
     marketId,
     block: { number, hash, timestamp },
     standing: standingIn(watched, owed?.gap ?? accepted),
-    later: [],
     jump: findJump(watched, owed?.jump),
-    seenAt: Number(timestamp),
   };
 }
 
-/**
- * Returns the same object where nothing needs storing.
- * @param isBack Whether this is the first look after a start, or after the pool could not be read.
- */
-export function addLook(freeze: Freeze, watched: WatchedAsset, head: Block, isBack: boolean): Freeze {
-  const { watcher, asset } = watched;
-  const now = Number(head.timestamp);
-  const unseenSeconds = now - (freeze.seenAt ?? now - STORING_SECONDS);
-
-  const stood = updateStood(
-    listStood(freeze),
-    watcher.seriesOf(asset, "price-gap"),
-    watcher.plan.limitsOf(asset),
-  );
+/** Returns the same object where nothing needs storing. */
+export function addLook(freeze: Freeze, watched: WatchedAsset): Freeze {
+  const gap = standingIn(watched, freeze.standing);
   const jump = findJump(watched, freeze.jump);
-  if (unseenSeconds < STORING_SECONDS && jump === freeze.jump && !differ(stood, listStood(freeze)))
-    return freeze;
 
-  const [first, ...later] = stood;
-  return {
-    ...freeze,
-    standing: first,
-    later,
-    jump,
-    seenAt: now,
-    ...(isBack && unseenSeconds > AWAY_SECONDS && { watchedSince: now }),
-  };
+  return jump === freeze.jump && areAlike(gap, freeze.standing) ? freeze : { ...freeze, standing: gap, jump };
 }
 
-/** What a lifting has accepted, and whether the freeze is to come back. */
-export function endFreeze(
-  freeze: Freeze,
-  before: Accepted,
-  { decision, raises }: Proof,
-  watched: WatchedAsset,
-  { number, timestamp }: Block,
-): Note {
-  const { watcher, asset } = watched;
-  const accepted = typeof decision === "number" ? stoodSince(listStood(freeze), decision) : before;
+/** A newly named gap takes the place of the earlier one. Returns the same object where it is not new. */
+export function addNamed(note: Note, named: Accepted, watched: WatchedAsset): Note {
+  if (isDeepStrictEqual(named, note.named ?? NOTHING)) return note;
 
-  const gap = listStood(freeze).at(-1) ?? freeze.standing;
+  const { end } = note;
+  const judged = end?.gap && { end: judgeEnd({ standing: end.gap, jump: end.jump }, named, watched, end) };
+
+  return { ...note, named, accepted: named, ...judged };
+}
+
+/** Whether a freeze that has ended is to come back. */
+export function judgeEnd(
+  { standing: gap, jump }: Pick<Freeze, "standing" | "jump">,
+  accepted: Accepted,
+  watched: WatchedAsset,
+  { number, timestamp }: Pick<Block, "number" | "timestamp">,
+): End {
+  const { watcher, asset } = watched;
   const { ratio } = gap;
   const { gapBps, stuckBps } = watcher.plan.limitsOf(asset);
   const hasGap = [1, accepted.ratio].every(
@@ -136,45 +110,13 @@ export function endFreeze(
 
   // No rule would trip on these two.
   const isGapUnseen = hasGap && watcher.isBlind(asset);
-  const isJumpOpen = isUnanswered(freeze.jump, accepted, watched);
+  const isJumpOpen = isUnanswered(jump, accepted, watched);
   const owed = isGapUnseen || isJumpOpen ? "always" : (hasGap || isTripping) && "on a trip";
 
-  return {
-    frozen: null,
-    accepted,
-    end: {
-      number,
-      timestamp,
-      ...(typeof decision === "number" &&
-        watcher.survey.readRaise && { waiting: { jump: freeze.jump, raises } }),
-      ...(owed && { owed, gap, jump: isJumpOpen ? freeze.jump : undefined }),
-    },
-  };
+  return { number, timestamp, ...(owed && { owed, gap, jump: isJumpOpen ? jump : undefined }) };
 }
 
-/** What a lifting that has waited comes to. One that is revoked has accepted nothing, so the freeze is owed from then on. */
-export function settleLifting(
-  note: Note,
-  isInForce: boolean,
-  { watcher, asset }: WatchedAsset,
-  { number, timestamp }: Block,
-): Note {
-  const { waiting, ...end } = note.end ?? { number, timestamp };
-  if (isInForce) return { ...note, end };
-
-  const { jump } = waiting ?? {};
-  const hasGap = !areAlike(note.accepted, NOTHING);
-  const isUnseen = (hasGap && watcher.isBlind(asset)) || isUnanswered(jump, NOTHING, { watcher, asset });
-  const owed = isUnseen ? "always" : hasGap && "on a trip";
-
-  return {
-    frozen: null,
-    accepted: NOTHING,
-    end: { ...end, ...(owed && { timestamp, owed, gap: note.accepted, jump }) },
-  };
-}
-
-/** Whether a jump came after the decision, and the price has not gone back. */
+/** Whether a jump came after the proposer looked, and the price has not gone back. */
 function isUnanswered(jump: Jump | undefined, accepted: Accepted, { watcher, asset }: WatchedAsset): boolean {
   if (jump === undefined || jump.at <= accepted.at) return false;
 
@@ -204,8 +146,3 @@ function findJump(watched: WatchedAsset, known?: Jump): Jump | undefined {
     known === undefined && others.length === 0 && jump.rule === "price-jump" && agree(price, found);
   return { at, ...(isOnlyOfPrice && { fromPrice: expected, ...(found < expected && { hasFallen: true }) }) };
 }
-
-const listStood = (freeze: Freeze): Stood => [freeze.standing, ...freeze.later];
-
-const differ = (a: Stood, b: Stood): boolean =>
-  a.length !== b.length || a.some((entry, place) => !areAlike(entry, b[place] as Accepted));

@@ -68,7 +68,7 @@ interface Case {
 /**
  * Gets one asset frozen. It signs only while this node's own readings give it a ground, whatever its peers say.
  *
- * - W6 Rules spend the last order that people have only to bring back a freeze that ended without a decision.
+ * - W6 Rules spend the last order that people have only to bring back a freeze whose cause the DAO has not accepted.
  * - W7 Nothing that a peer says is waited for before an order is signed or sent.
  */
 export class Freezer {

@@ -8,9 +8,9 @@ import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { NoteStore, Notes } from "../../pool/store.ts";
 import { areAlike, narrowed, NOTHING } from "./accepted.ts";
-import { findDecision, readFreeze } from "./lifting.ts";
-import { addLook, beginFreeze, endFreeze, isOwed, needsOrder, settleLifting } from "./freeze-note.ts";
-import type { End, Freeze, Note, WatchedAsset } from "./freeze-note.ts";
+import { readFreeze, readNamedGaps } from "./lifting.ts";
+import { addLook, addNamed, beginFreeze, isOwed, judgeEnd, needsOrder } from "./freeze-note.ts";
+import type { End, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
 import { listOrdered, listStanding } from "./ordered.ts";
 import type { Undone } from "./undone.ts";
@@ -26,37 +26,38 @@ interface AssetLook extends WatchedAsset {
 const FINAL_SECONDS = 3_600n;
 /** The guardian's orders are searched for this often. */
 const SEARCH_SECONDS = 60n;
+/** While nothing trips or is frozen, named gaps are read this often, so that the node sees each of them close. */
+const NAMED_SECONDS = 600n;
+
+const NO_NOTE: Note = { frozen: null, accepted: NOTHING };
 
 const keyOf = ({ plan }: Watcher, asset: Hex) => id(`${plan.pool} ${asset}`) as Hex;
 
+const ACCEPTED: Outcome = {
+  kind: "lifted",
+  sentence: "The DAO has accepted this gap. A freeze is ordered only if things get clearly worse.",
+};
+
 const LIFTED: Outcome = {
   kind: "lifted",
-  sentence:
-    "The DAO has lifted the freeze. It is ordered again only if things are clearly worse than when the DAO decided.",
+  sentence: "The DAO has lifted the freeze. It is ordered again for any gap that the DAO has not accepted.",
 };
 
-const UNDECIDED: Outcome = {
+const UNACCEPTED: Outcome = {
   kind: "lifted",
-  sentence:
-    "The freeze has ended by a decision that is older than the gap, or about another asset. Nobody has accepted the gap, so the rules act again.",
-};
-
-const UNDATED: Outcome = {
-  kind: "lifted",
-  sentence:
-    "The freeze has ended, but this node cannot tell that this was decided after the gap appeared. The rules act once more, and a second lifting accepts the gap.",
+  sentence: "The freeze has ended, but the DAO has not accepted its cause, so the rules act again.",
 };
 
 type Reader = Pick<Rpc, "send" | "head" | "block">;
 
-/** Follows each freeze until it is lifted or reorganised away, and remembers what the DAO accepted by lifting it (W6). */
+/** Follows each freeze until it is lifted or reorganised away, and remembers which gap the DAO has accepted (W6). */
 export class Freezes {
   readonly #notes: Notes<Note>;
   readonly #rpc: Reader;
   /** The keys of the freezes that were undone at the newest look. */
   readonly #undone = new Set<Hex>();
-  /** The pools whose last look has worked, in this process. */
-  readonly #followed = new Set<Hex>();
+  /** By pool, the time of the block at which its named gaps were last read. */
+  readonly #namedAt = new Map<Hex, bigint>();
   /** By pool, the block up to which the guardian's orders are known. */
   readonly #searched = new Map<Hex, Block>();
 
@@ -72,7 +73,7 @@ export class Freezes {
     if (note === undefined || this.#undone.has(keyOf(watcher, asset))) return null;
     if (note.frozen !== null)
       return { kind: "frozen", sentence: `The market is frozen at block ${note.frozen.block.number}.` };
-    return needsOrder(note.accepted, finding) ? null : LIFTED;
+    return needsOrder(note.accepted, finding) ? null : ACCEPTED;
   }
 
   /** The freezes of a pool that were undone at the last `follow`. */
@@ -117,14 +118,14 @@ export class Freezes {
   }
 
   begin({ watcher, asset }: WatchedAsset, frozen: Frozen): void {
-    const note = this.#notes.all.get(keyOf(watcher, asset)) ?? { frozen: null, accepted: NOTHING };
+    const note = this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE;
     if (note.frozen !== null) return;
 
     this.#put(watcher, asset, { ...note, frozen: beginFreeze({ watcher, asset }, frozen, note) });
     this.#undone.delete(keyOf(watcher, asset));
   }
 
-  /** Whether an order would only bring back a freeze that has ended without a decision. */
+  /** Whether an order would only bring back a freeze that has ended although the DAO has not accepted its cause. */
   isRestoring(watcher: Watcher, asset: Hex, head: Block): boolean {
     const key = keyOf(watcher, asset);
 
@@ -133,6 +134,8 @@ export class Freezes {
 
   /** Sees to the assets of one pool. Resolves with those whose freeze has ended, and how. */
   async follow(watcher: Watcher, guardian: Hex, head: Block, at: PinnedReader): Promise<Map<Hex, Outcome>> {
+    await this.#followNamed(watcher, guardian, head, at);
+
     const ended = new Map<Hex, Outcome>();
     const followOne = async (asset: Hex): Promise<void> => {
       const key = keyOf(watcher, asset);
@@ -157,23 +160,35 @@ export class Freezes {
     if (this.#notes.all.size > 0)
       await Promise.all(watcher.survey.assets.map(({ asset }) => followOne(asset)));
 
-    this.#followed.add(watcher.plan.pool);
     return ended;
   }
 
-  /** The pool cannot be read, so a gap may close unseen. */
+  /** The pool cannot be read, so the next look reads its named gaps anew. */
   interrupt(pool: Hex): void {
-    this.#followed.delete(pool);
+    this.#namedAt.delete(pool);
+  }
+
+  async #followNamed(watcher: Watcher, guardian: Hex, head: Block, at: PinnedReader): Promise<void> {
+    const { plan, survey } = watcher;
+    const noteOf = (asset: Hex): Note => this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE;
+    const isOpen = ({ frozen, end }: Note): boolean => frozen !== null || isOwed(end, head);
+
+    const readAt = this.#namedAt.get(plan.pool);
+    const isDue = readAt === undefined || head.timestamp - readAt >= NAMED_SECONDS;
+    const isCalm =
+      watcher.findings().length === 0 && !survey.assets.some(({ asset }) => isOpen(noteOf(asset)));
+    if (isCalm && !isDue) return;
+
+    for (const [asset, named] of await readNamedGaps(guardian, survey, at)) {
+      const note = addNamed(noteOf(asset), named, { watcher, asset });
+      if (note !== noteOf(asset)) this.#put(watcher, asset, note);
+    }
+
+    this.#namedAt.set(plan.pool, head.timestamp);
   }
 
   async #followFreeze(note: Note, look: AssetLook): Promise<Outcome | null> {
     const { watcher, asset, guardian, head, at } = look;
-
-    if (note.frozen === null && note.end?.waiting !== undefined && head.number >= note.end.number) {
-      const raise = await watcher.survey.readRaise?.(asset, note.end.waiting.raises, this.#rpc, at);
-      if (raise !== "waiting" && raise !== "unknown")
-        this.#put(watcher, asset, settleLifting(note, raise !== "none", look, head));
-    }
 
     // The order may have been confirmed at a newer block than this look's.
     if (note.frozen === null || head.number < note.frozen.block.number) return null;
@@ -188,35 +203,24 @@ export class Freezes {
     if (state === "unknown") return null;
     this.#setUndone(keyOf(watcher, asset), state === "undone");
 
-    const freeze = addLook(note.frozen, look, head, !this.#followed.has(watcher.plan.pool));
+    const freeze = addLook(note.frozen, look);
     if (state !== "ended") {
       const frozen = isGone ? { ...freeze, block: head } : freeze;
       if (frozen !== note.frozen) this.#put(watcher, asset, { ...note, frozen });
       return null;
     }
-    if (!isGone) return this.#end(note, freeze, look);
+
+    if (!isGone) {
+      const end = judgeEnd(freeze, note.accepted, look, head);
+      this.#put(watcher, asset, { ...note, frozen: null, end });
+      return end.owed === undefined ? LIFTED : UNACCEPTED;
+    }
 
     this.#put(watcher, asset, { ...note, frozen: null });
     return {
       kind: "reorganised",
       sentence: `Block ${block.number}, at which the market was frozen, was reorganised away.`,
     };
-  }
-
-  async #end(
-    note: Note,
-    freeze: Freeze,
-    { watcher, asset, guardian, head, at }: AssetLook,
-  ): Promise<Outcome> {
-    const { marketId, block: frozen, watchedSince = 0 } = freeze;
-    const earlier = { lastEnd: note.end?.number ?? 0n, isRepeated: isOwed(note.end, frozen) };
-    const lifting = { asset, guardian, marketId, frozen, head, watchedSince, ...earlier };
-    const proof = await findDecision(lifting, watcher.survey, this.#rpc, at);
-
-    this.#put(watcher, asset, endFreeze(freeze, note.accepted, proof, { watcher, asset }, head));
-
-    if (typeof proof.decision === "number") return LIFTED;
-    return proof.decision === null ? UNDECIDED : UNDATED;
   }
 
   #setUndone(key: Hex, isUndone: boolean): void {

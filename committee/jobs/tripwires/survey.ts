@@ -67,10 +67,7 @@ export interface Watched extends Pick<Listing, "shares" | "cash" | "hasSeveralMa
 }
 
 /** All that a look at one pool needs. */
-export interface Survey extends Pick<
-  Listings,
-  "liftOf" | "findRaise" | "nameRaises" | "readRaise" | "listSubmitters" | "isOwnSwitchSet" | "problems"
-> {
+export interface Survey extends Pick<Listings, "liftOf" | "isOwnSwitchSet" | "problems"> {
   readonly plan: Plan;
   readonly protocol?: ProtocolName;
   readonly assets: readonly Watched[];
@@ -126,10 +123,6 @@ export async function surveyPool(plan: Plan, at: PinnedReader): Promise<Survey> 
     sequencer,
     requests,
     liftOf: listings.liftOf,
-    findRaise: listings.findRaise,
-    nameRaises: listings.nameRaises,
-    readRaise: listings.readRaise,
-    listSubmitters: listings.listSubmitters,
     isOwnSwitchSet: listings.isOwnSwitchSet,
     problems: listings.problems ?? [],
   };

@@ -62,6 +62,9 @@ async function planForm(input: PlanInput, dao: Dao): ReturnType<typeof callsFor>
 
   return callsFor(form.wishes, pool?.pool, proposals?.condition, dao.at, {
     funds: form.funds,
+    gaps: form.gaps,
+    guardian: chain.guardian ?? config.hooks?.guardian,
+    now: dao.block.timestamp,
     conditions: form.conditions,
     file: form.file,
     executor: dao.timelock ?? dao.config.governor,
@@ -83,8 +86,9 @@ async function readPlan(input: PlanInput, dao: Dao): Promise<Plan> {
 }
 
 /** Whether `readPresentValues` knows all that the draft changes. If not, it must be simulated at the head. */
-export const mayShareBlock = ({ file, funds, conditions, wishes }: Form): boolean =>
+export const mayShareBlock = ({ file, funds, gaps, conditions, wishes }: Form): boolean =>
   file === undefined &&
+  gaps.length === 0 &&
   conditions.length === 0 &&
   funds.every(({ kind }) => kind === "payment") &&
   wishes.every(({ condition }) => condition === null);

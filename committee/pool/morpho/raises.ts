@@ -14,10 +14,6 @@ import { vaultAbi } from "./abi.ts";
 export interface Raises {
   /** The calls, as they were submitted. */
   readonly calls: readonly Hex[];
-  /** By call, the block in which it was last submitted. */
-  readonly submittedIn: ReadonlyMap<Hex, bigint>;
-  /** By call, the block in which its last submission was executed. The vault's state does not tell that from a revocation. */
-  readonly executedIn: ReadonlyMap<Hex, bigint>;
   /** Why there may be more; null once every block since the vault's creation has been searched. */
   readonly problem: string | null;
 }
@@ -25,7 +21,6 @@ export interface Raises {
 type Reader = Pick<Rpc, "send" | "head">;
 
 const [CREATED, SUBMITTED] = [topicOf(vaultAbi, "Constructor"), topicOf(vaultAbi, "Submit")];
-const EXECUTED = topicOf(vaultAbi, "Accept");
 const RAISE = zeroPadBytes(vaultAbi.selectorOf("increaseAbsoluteCap"), 32);
 /** The search goes back so many blocks at a time: recent raises matter most, and nobody tells how old the vault is. */
 const STEP_BLOCKS = 10_000n;
@@ -36,8 +31,7 @@ const GOES_ON = "the search goes on";
 class Search {
   readonly #vault: Hex;
   readonly #rpc: Reader;
-  readonly #submittedIn = new Map<Hex, bigint>();
-  readonly #executedIn = new Map<Hex, bigint>();
+  readonly #calls = new Set<Hex>();
   /** The blocks from the first to the second are searched, or in `#gaps`. */
   #span: readonly [bigint, bigint] | null = null;
   #gaps: { from: bigint; readonly to: bigint }[] = [];
@@ -64,17 +58,8 @@ class Search {
     });
     const problem =
       why && `Not all events of the vault ${this.#vault} are known (${why.replace(/\.$/, "")}).`;
-    const calls = [...this.#submittedIn.keys()];
-    const executedIn = new Map([...this.#executedIn].filter((entry) => this.#isLast(...entry)));
 
-    return { calls, submittedIn: this.#submittedIn, executedIn, problem };
-  }
-
-  /** A later submission of the same call may hide in blocks that are not searched yet. */
-  #isLast(call: Hex, block: bigint): boolean {
-    const isSearched = this.#gaps.every(({ from, to }) => from > to || to < block);
-
-    return isSearched && block >= (this.#submittedIn.get(call) ?? 0n);
+    return { calls: [...this.#calls], problem };
   }
 
   /** Resolves with why it is not finished. */
@@ -84,11 +69,8 @@ class Search {
     const unsettled = LogCursor.after(newest).next;
     if (this.#span !== null) this.#gaps.unshift({ from: unsettled, to: head });
 
-    // A reorganisation may have undone these.
-    for (const [call, block] of this.#executedIn) if (block >= unsettled) this.#executedIn.delete(call);
-
     this.#span = [oldest, head];
-    const query = { address: this.#vault, topics: [[CREATED, SUBMITTED, EXECUTED]] };
+    const query = { address: this.#vault, topics: [[CREATED, SUBMITTED]] };
     let requests = 0;
     for (let gap = this.#nextGap(); gap !== undefined; gap = this.#nextGap()) {
       for await (const { logs, to } of readStretches(this.#rpc, query, gap.from, gap.to, signal)) {
@@ -117,11 +99,7 @@ class Search {
     if (log.topics[0] === CREATED) this.#hasSeenCreation = true;
     if (log.topics[0] === CREATED || log.topics[1] !== RAISE) return;
 
-    const isSubmission = log.topics[0] === SUBMITTED;
-    const call = vaultAbi.decodeEventLog(isSubmission ? "Submit" : "Accept", log.data)["data"] as Hex;
-    const blocks = isSubmission ? this.#submittedIn : this.#executedIn;
-    const block = BigInt(log.blockNumber);
-    if (block >= (blocks.get(call) ?? 0n)) blocks.set(call, block);
+    this.#calls.add(vaultAbi.decodeEventLog("Submit", log.data)["data"] as Hex);
   }
 }
 
@@ -148,25 +126,3 @@ export const readExecutableAt = (
     calls.map((call) => vaultAbi.at(vault).executableAt(call)),
     at,
   );
-
-/** The block of the first raise that was submitted after a block and waits no longer; null if none is found. */
-export async function findExecutedRaise(
-  vault: Hex,
-  after: bigint,
-  rpc: Reader,
-  at: PinnedReader,
-  isMeant: (call: Hex) => boolean = () => true,
-): Promise<bigint | null> {
-  const { submittedIn } = await readRaises(vault, rpc, at.signal);
-  const later = [...submittedIn]
-    .filter(([call, block]) => block > after && isMeant(call))
-    .sort(([, a], [, b]) => Number(a - b));
-
-  const times = await readExecutableAt(
-    vault,
-    later.map(([call]) => call),
-    at,
-  );
-
-  return later.find((_, place) => times[place] === 0n)?.[1] ?? null;
-}

@@ -15,7 +15,7 @@ abstract contract GuardedPause is IPauseAdapter {
 
     function raise(address target, address asset, Rung rung) external override {
         if (msg.sender != guardian) revert OnlyGuardian(msg.sender, guardian);
-        if (rungOf(target, asset) >= rung) return;
+        if (rungOf(target, asset) >= rung && !_isLeftOut(rung)) return;
         uint8 supported = _supported();
         if ((supported >> uint8(rung)) & 1 == 0) revert RungUnsupported(rung, supported);
 
@@ -31,7 +31,12 @@ abstract contract GuardedPause is IPauseAdapter {
 
     function rungOf(address target, address asset) public view virtual override returns (Rung);
 
-    /// @dev To a rung that is supported and above the one that stands.
+    /// @dev Whether a rung is not in force although a higher one is.
+    function _isLeftOut(Rung) internal view virtual returns (bool) {
+        return false;
+    }
+
+    /// @dev To a rung that is supported and not in force.
     function _raise(address target, address asset, Rung rung) internal virtual;
 
     /// @dev Pause alone, where an adapter says nothing else.

@@ -12,12 +12,12 @@ import {GuardedPause} from "./GuardedPause.sol";
 /// vault's money is taken out. An adapter says where it lies, and how it comes back.
 ///
 /// Guarantees
-/// - M1 The freezing transaction withdraws what the vault has in the collateral's markets and nobody has borrowed. Anyone
-///   may repeat that while the vault's caps stop all lending against the collateral, and at no other time.
+/// - M1 A freeze only closes the caps, so that it fits a client's cap on fees. While the vault's caps stop all lending against
+///   the collateral, and at no other time, anyone may withdraw what the vault has in its markets and nobody has borrowed.
 /// - M2 Money only goes back into the vault, or into a market of it that has no collateral. No caller names a place, an
 ///   amount or a receiver, and the adapter never holds any.
 /// - M3 A market that fails, is empty or burns its gas stops neither the freeze nor the withdrawal from the next one.
-/// - M4 Too little gas reverts: no sender gets a freeze without the withdrawal. A failed one spends nothing.
+/// - M4 Too little gas reverts: no sender makes a withdrawal fail by giving little. A failed one spends nothing.
 abstract contract WithdrawingFreeze is IWithdrawingAdapter, GuardedPause {
     /// @notice Where a vault has money: as in `WithdrawalFailed`.
     struct Place {
@@ -25,8 +25,6 @@ abstract contract WithdrawingFreeze is IWithdrawingAdapter, GuardedPause {
         bytes32 marketId;
     }
 
-    /// @notice Least gas for a freeze, and most that its withdrawal can burn. Well under the guardian's `RAISE_GAS`.
-    uint256 public constant FREEZE_GAS = 4_000_000;
     /// @notice Least gas for `withdrawIdle`. One market takes about 200,000.
     uint256 public constant WITHDRAW_GAS = 2_000_000;
     /// @dev For the events that follow a call which has burnt its gas.
@@ -66,15 +64,7 @@ abstract contract WithdrawingFreeze is IWithdrawingAdapter, GuardedPause {
     function isLendingStopped(address target, address asset) public view virtual returns (bool);
 
     function _raise(address target, address asset, Rung) internal override {
-        // Check:
-        uint256 given = gasleft();
-        if (given < FREEZE_GAS) revert NotEnoughGas(given, FREEZE_GAS);
-
-        // Interaction: what closing took is kept back once more, since the guardian reads the same caps afterwards.
         _close(target, asset);
-        uint256 gasLimit = Math.saturatingSub(FREEZE_GAS, 2 * (given - gasleft()) + RESERVE);
-        (bool ok, bytes memory cause) = _try(gasLimit, abi.encodeCall(this.withdrawIdle, (target, asset)));
-        if (!ok) emit WithdrawalFailed(asset, address(0), 0, cause);
     }
 
     function _supported() internal pure override returns (uint8) {

@@ -99,10 +99,10 @@ library BreachLadder {
         return State(state.enabled, state.lastRound, state.counts, spent, state.heardAt);
     }
 
-    /// @notice Marks a rung and every lower one as having had its effect.
-    function spend(State memory state, Rung rung) internal pure {
-        // Safe cast: rung is at most 4, so the mask is at most 15.
-        state.spent |= uint8((1 << uint256(rung)) - 1);
+    /// @notice Marks the rungs from `lowest` to `highest` as having had their effect.
+    function spend(State memory state, Rung lowest, Rung highest) internal pure {
+        // Safe cast: a rung is at most 4, so the mask is at most 15.
+        state.spent |= uint8((1 << uint256(highest)) - _bit(uint256(lowest) - 1));
     }
 
     /// @notice For each rung, BorrowOff first: rounds in a row, and whether it is spent.

@@ -22,7 +22,7 @@ const VIRTUAL_SHARES = 1_000_000n;
 
 const REMEDIES = {
   1: "A freeze withdraws only into an idle market: give the vault one with a cap larger than the vault.",
-  2: "The freeze's withdrawal failed or ran out of gas, so somebody must call the adapter's withdrawIdle.",
+  2: "The withdrawal after the freeze failed: check the nodes' health check vaults, and call the adapter's withdrawIdle.",
 };
 
 const NOTE =

@@ -9,7 +9,7 @@ import type { Asset } from "../../fork/links.ts";
 import type { System } from "../../fork/system.ts";
 import { readPrices } from "../../fork/pool-prices.ts";
 import { openHolder } from "../tester.ts";
-import { MissedPrice, isolate, requireIntendedPrices, withNodes } from "../stage.ts";
+import { MissedPrice, isolate, requireIntendedPrices, withNodes, withdrawIdle } from "../stage.ts";
 
 export interface Fault {
   readonly name: string;
@@ -73,6 +73,10 @@ async function tryFault(
 
   // A node that has not yet seen the freeze would simply send its first order again.
   for (let look = 0; look < 2; look++) await clock?.committee.awaitLooks(await clock.mine());
+
+  const { deployment } = system;
+  if (deployment !== null)
+    for (const { token } of frozen.keys()) await withdrawIdle(system, deployment, token);
 
   const isUndone = frozen.size > 0 && (await holders[0]?.tester?.reopenSharedBorrowing()) === true;
   const restored = isUndone ? await awaitBlocks([...frozen.keys()]) : null;

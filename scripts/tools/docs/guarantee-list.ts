@@ -104,7 +104,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`PauseGuardian.trigger`, `BoundedCall`: `NotEnoughGas`",
   ],
   G4: [
-    "Anyone can trigger on a fresh breach. A round counts once, a stale score never, and once the DAO has undone a rung, the same breach does not raise that rung or a lower one again. A freeze that only a shared switch has undone is raised again. A signed order dies with the guardian's next raise, but works again if others move the ladder away and back.",
+    "Anyone can trigger on a fresh breach. A round counts once, a stale score never, and once the DAO has undone a rung, the same breach does not raise that rung or a lower one again. A freeze that only a shared switch has undone is raised again, and one that leaves the pool lending hides no lower rung. A signed order dies with the guardian's next raise, but works again if others move the ladder away and back.",
     "`BreachLadder`: reasons `RoundAlreadyUsed`, `ScoreStale`",
   ],
   G5: [
@@ -116,7 +116,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
   ],
   M1: [
-    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while the collateral's caps are 0, and at no other time.",
+    "A freeze of a Morpho vault's collateral only closes its caps. While they are 0, and at no other time, anyone can withdraw what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Nodes do so.",
     "`WithdrawingFreeze.withdrawIdle`: `NotFrozen`; event `IdleWithdrawn`",
   ],
   M2: [
@@ -128,7 +128,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`WithdrawingFreeze`, `BoundedCall.tryCall`: event `WithdrawalFailed`",
   ],
   M4: [
-    "No sender gets a freeze without its withdrawal by giving little gas. A withdrawal that failed can be repeated.",
+    "No sender makes a withdrawal fail by giving little gas. A withdrawal that failed can be repeated.",
     "`WithdrawingFreeze`: `NotEnoughGas`",
   ],
   M5: [
@@ -392,8 +392,8 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   W5: ["A node that restarts judges as one that ran.", "`History`, `Trust.recallDepths`"],
   W6: [
-    "Only a decision about that asset, made after its gap appeared, accepts a gap; in doubt, nodes freeze once more. They also freeze again when the gap is wider by a rule's threshold. A blind reading changes nothing of that. Rules spend the last order that people have only to restore a freeze.",
-    "`isBeyond`, `Freezes`, `findDecision`, `findMarket`",
+    "A lifting accepts no gap: only the DAO's call that names one does. Nodes freeze again when the gap is wider by a rule's threshold, or has closed and returns. A blind reading changes nothing of that. Rules spend the last order that people have only to restore a freeze.",
+    "`AcceptedGaps`: `NotConfigurator`; `isBeyond`, `Freezes`, `findMarket`",
   ],
   W7: [
     "No faulty member's evidence delays an honest order. A signer that does not send costs one turn.",

@@ -38,8 +38,9 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "guardianAbi",
     "PauseGuardian",
-    "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview stateOf trigger",
+    "EmergencyRaised RungRaised authorityUntil committee emergencyRaise emergencyStateOf orderDigest ordersLeft policyOf preview rungToward stateOf trigger",
   ],
+  ["acceptedGapsAbi", "AcceptedGaps", "acceptGap gapOf"],
   ["boundAbi", "IPriceBound", "boundedFeed status terms"],
   ["pauseAdapterAbi", "IPauseAdapter", "rungOf supportedRungs"],
   ["lendingPauseAbi", "AaveV3PauseAdapter", "lentIds"],

@@ -32,6 +32,10 @@ export const EXECUTOR_CREATION_CODE =
 export const CONDITION_CREATION_CODE =
   "${clearSourceHash(readArtifact("TermsCondition").bytecode)}";
 
+/** What \`propose\` creates AcceptedGaps with. Nodes find that contract by the hash of this code, so a change moves it. */
+export const ACCEPTED_GAPS_CREATION_CODE =
+  "${clearSourceHash(readArtifact("AcceptedGaps").bytecode)}";
+
 /** By these a review recognises Breakwater's contracts; fingerprint.ts explains them. */
 // prettier-ignore
 export const FINGERPRINTS = [

@@ -17,6 +17,7 @@ export const RECOGNISED = [
   "StakingRewardsGate",
   "ScoreCondition",
   "TermsCondition",
+  "AcceptedGaps",
 ];
 
 export function takeFingerprint({

@@ -18,7 +18,10 @@ async function fixture() {
     deployed,
     asset,
     borrower,
-    freeze: () => deployed.connect(guardian).raise(target, asset, RUNG.freeze, { gasLimit: 4_500_000 }),
+    async freeze() {
+      await deployed.connect(guardian).raise(target, asset, RUNG.freeze);
+      return deployed.withdrawIdle(target, asset, { gasLimit: 4_500_000 });
+    },
     report: () => deployed.withdrawIdle.staticCall(target, asset),
     readSaved: () => world.usdc.balanceOf(target),
   };

@@ -28,7 +28,10 @@ async function aVaultV2() {
     borrower,
     stranger,
     raise: deployed.connect(guardian).raise,
-    freeze: () => deployed.connect(guardian).raise(target, asset, RUNG.freeze),
+    async freeze() {
+      await deployed.connect(guardian).raise(target, asset, RUNG.freeze);
+      return adapter.withdrawIdle(target, asset);
+    },
     withdraw: () => adapter.withdrawIdle(target, asset),
     preview: () => adapter.withdrawIdle.staticCall(target, asset),
     inVault: () => usdc.balanceOf(target),
@@ -129,20 +132,27 @@ describe("A freeze on a Morpho Vault V2", () => {
       .withArgs(stranger.address);
   });
 
+  it("M1 closes the caps with so little gas that the default cap on fees admits it at 2,000 gwei", async () => {
+    const { adapter, address, asset, raise, inVault } = await networkHelpers.loadFixture(aVaultV2);
+
+    await raise(address, asset, RUNG.freeze, { gasLimit: 500_000 });
+
+    expect([await adapter.rungOf(address, asset), await inVault()]).to.deep.equal([RUNG.freeze, 0n]);
+  });
+
   it("M4 reverts with NotEnoughGas for little gas, and withdraws with just what an estimate says", async () => {
     const { adapter, address, asset, raise, inVault } = await networkHelpers.loadFixture(aVaultV2);
-    const gasLimit = await raise.estimateGas(address, asset, RUNG.freeze);
+    await raise(address, asset, RUNG.freeze);
+
+    const gasLimit = await adapter.withdrawIdle.estimateGas(address, asset);
     for (const little of [200_000n, (gasLimit * 9n) / 10n])
-      await expect(raise(address, asset, RUNG.freeze, { gasLimit: little })).to.be.revertedWithCustomError(
+      await expect(adapter.withdrawIdle(address, asset, { gasLimit: little })).to.be.revertedWithCustomError(
         adapter,
         "NotEnoughGas",
       );
-    await raise(address, asset, RUNG.freeze, { gasLimit });
+
+    await adapter.withdrawIdle(address, asset, { gasLimit });
     expect(await inVault()).to.equal(83_000n * USDC);
-    await expect(adapter.withdrawIdle(address, asset, { gasLimit: 500_000n })).to.be.revertedWithCustomError(
-      adapter,
-      "NotEnoughGas",
-    );
   });
 
   it("M3 lets a market use about half of the gas, and keeps the rest for the next", async () => {
@@ -174,6 +184,7 @@ describe("A freeze on a Morpho Vault V2", () => {
       expect(await inVault(), "the rehearsal moves nothing").to.equal(0n);
       await rounds(70_00, 2);
       expect(await adapter.rungOf(address, asset)).to.equal(RUNG.freeze);
+      await adapter.withdrawIdle(address, asset, { gasLimit: 3_000_000 });
       expect(await inVault()).to.equal(30_000n * USDC);
       const failed = await adapter.queryFilter(adapter.filters.WithdrawalFailed());
       expect(failed.map(({ args }) => args.marketId)).to.deep.equal([steth.id]);
@@ -206,7 +217,10 @@ async function aMetaMorpho() {
     adapter,
     asset,
     borrower: borrower!,
-    freeze: () => adapter.connect(guardian).raise(address, asset, RUNG.freeze),
+    async freeze() {
+      await adapter.connect(guardian).raise(address, asset, RUNG.freeze);
+      return adapter.connect(stranger).withdrawIdle(address, asset);
+    },
     withdraw: () => adapter.connect(stranger).withdrawIdle(address, asset),
     preview: () => adapter.withdrawIdle.staticCall(address, asset),
     suppliedTo: async ({ id }: { id: string }) => (await morpho.market(id)).totalSupplyAssets,

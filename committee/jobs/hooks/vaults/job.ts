@@ -49,7 +49,7 @@ const newIn = <T>(now: readonly T[], before: readonly T[]): readonly T[] =>
 const keyOf = ({ adapter, data, isSmall }: VaultCall): string => `${adapter} ${data} ${String(isSmall)}`;
 
 /**
- * Follows up the freeze of a Morpho vault at every block: withdraws what borrowers repay, and revokes earlier raises.
+ * Follows up the freeze of a Morpho vault at every block: withdraws what is idle or repaid, and revokes earlier raises.
  *
  * Guarantees
  * - M5 A raise that was submitted before a lowering is revoked; one that was submitted after it is not.

@@ -41,18 +41,17 @@ async function deployGuardedVault() {
 }
 
 describe("The doctor's list of what a member sends", () => {
-  it("takes the gas of a vault's freeze and withdrawal from its adapter", async () => {
+  it("takes the gas of a vault's withdrawal from its adapter, whose freeze asks for no floor", async () => {
     const { list, address, guardian, adapter, subject, oracle, id, rounds } =
       await networkHelpers.loadFixture(deployGuardedVault);
     const listed = await list({ hooks: { guardian: address } });
 
     await rounds(70_00, 1);
     await oracle.set(id, aScore({ score: 70_00, round: 2 }), STATUS.fresh);
-    const freeze = await guardian.trigger.estimateGas([id]);
     await guardian.trigger([id]);
     const withdrawal = await adapter.withdrawIdle.estimateGas(subject.target, subject.asset);
 
-    expect(Number(listed["a freeze of a Morpho vault"]) / Number(freeze)).to.be.within(1, 1.05);
+    expect(listed).not.to.have.property("a freeze of a Morpho vault");
     expect(Number(listed["a vault's withdrawal"]) / Number(withdrawal)).to.be.within(1, 1.15);
     expect(listed).to.have.property("a vault's revocation");
   });

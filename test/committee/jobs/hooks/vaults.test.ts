@@ -52,7 +52,12 @@ async function aGuardedVault(version: "new" | "MetaMorpho") {
   return {
     ...world,
     adapter,
-    freeze: () => rounds(70_00, 2),
+    close: () => rounds(70_00, 2),
+    /** With the first withdrawal. */
+    async freeze(): Promise<void> {
+      await rounds(70_00, 2);
+      await adapter.withdrawIdle(target, subject.asset);
+    },
     repay: (amount: bigint) => world.repay(borrower, steth, amount),
     inVault: () => usdc.balanceOf(target),
     aCommittee: (dryRun = false) => aCommittee(roster, contracts, dryRun),
@@ -121,6 +126,21 @@ describe("The keeping of a Morpho vault", () => {
     expect(await inVault()).to.equal(89_000n * USDC);
     expect(first.check).to.deep.equal([{ name: "vaults", ok: true }]);
   });
+
+  for (const version of ["new", "MetaMorpho"] as const)
+    it(`M1 follows a freeze that has only closed the caps with its withdrawal, on the ${version} vault`, async () => {
+      const { aCommittee: start, close, morpho, steth, v1 } = await aGuardedVault(version);
+      const readSupplied = async (): Promise<bigint> =>
+        (await morpho.market(steth.id)).totalSupplyAssets / USDC;
+      await v1.addIdleMarket(10n ** 30n);
+      const { look } = await start();
+
+      await close();
+      expect(await readSupplied()).to.be.closeTo(100_000n, 10n);
+
+      expect(await look()).to.deep.equal([1, 0, 0]);
+      expect(await readSupplied()).to.be.closeTo(17_000n, 10n);
+    });
 
   it("M1 withdraws without a freeze where the curator has set the cap to 0", async () => {
     const { aCommittee: start, vault, steth, inVault } = await networkHelpers.loadFixture(aVault);

@@ -1,6 +1,7 @@
 // A lending pool, its feeds and pools of Uniswap v3 as functions of the minute, for many seeded runs of a real watcher.
-import { AbiCoder, id, toBeHex } from "ethers";
+import { id, toBeHex } from "ethers";
 import { ChainError } from "../../../../committee/chain/errors.ts";
+import { ACCEPTED_GAPS } from "../../../../committee/lib/accepted-gaps.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import type { Block } from "../../../../committee/chain/chain-reader.ts";
@@ -21,9 +22,6 @@ export const [POOL, GUARDIAN] = [named("pool"), named("guardian")];
 /** The pool's source of the asset is an adapter over this feed. */
 export const OWN_FEED = named("own feed");
 const [ADAPTER, MULTICALL] = [named("adapter"), named("multicall")];
-const TIMELOCK = named("timelock");
-const OWNER = named("owner");
-const EXECUTED = id("CallExecuted(bytes32,uint256,address,uint256,bytes)");
 
 /** A block comes every minute. Minute 0 is this block, and the chain is older than any feed's memory. */
 const [ORIGIN, ORIGIN_SECONDS] = [100_000, 1_700_000_000];
@@ -63,8 +61,8 @@ export class ScriptedPool {
   /** Whether the pool prices ether by the asset's own feed, as it does where the asset is wstETH. */
   isStakedEther = false;
   isFrozen: (minute: number) => boolean = () => false;
-  /** The minutes at which the DAO's timelock schedules and executes a call on the asset; null for a lifting by the owner's own account. */
-  lifting: { readonly scheduled: number; readonly executed: number } | null = null;
+  /** The market's price as a share of the pool's that the DAO names, and the minutes of its proposal and its execution. */
+  named: Readonly<Record<"ratio" | "proposed" | "executed", number>> | null = null;
   /** For how many minutes the endpoint keeps a block's state. */
   memory = Infinity;
   minute = -1;
@@ -88,9 +86,11 @@ export class ScriptedPool {
       "preview(bytes32)": (minute) => [this.isFrozen(minute) ? 3 : 0, 0, 0],
       "policyOf(bytes32)": () => Array<number>(32).fill(0),
     });
-    this.#deploy(TIMELOCK, {
-      "getMinDelay()": () => [60],
-      "getTimestamp(bytes32)": () => [timeOf((this.lifting?.scheduled ?? 0) + 1)],
+    this.#deploy(ACCEPTED_GAPS, {
+      "gapOf(address,address,address)": (minute) => {
+        const { ratio = 0, proposed = 0, executed = Infinity } = this.named ?? {};
+        return minute < executed ? [0, 0, 0] : [Math.round(ratio * 100_00), 100_00, timeOf(proposed)];
+      },
     });
     for (const asset of ASSETS)
       this.#deploy(asset, { "decimals()": () => [18], "totalSupply()": () => [10n ** 27n] });
@@ -162,20 +162,10 @@ export class ScriptedPool {
       head: () => Promise.resolve(this.head),
       block: (number) => Promise.resolve(this.#blockOf(Number(number) - ORIGIN)),
       call: (_, data, hash) => this.#call(data, numberOf(hash)),
-      send: (method, [asked, tag, override]) => {
-        if (method === "eth_getLogs")
-          return Promise.resolve(this.#listLogs((asked as { address?: Hex }).address));
-        if (method === "eth_getTransactionReceipt") return Promise.resolve({ logs: [] });
-        if (method === "eth_getBlockByNumber")
-          return Promise.resolve({
-            transactions: this.lifting ? [] : [{ from: OWNER, to: POOL, input: "0x" }],
-          });
+      send: (method, [asked, tag]) => {
+        if (method === "eth_getLogs") return Promise.resolve([]);
 
         const { to, data } = asked as { to?: Hex; data: Hex };
-
-        // The lifting, which only these two may make, gives the state of the next block.
-        const isLifted = override !== undefined && (to === OWNER || to === TIMELOCK);
-        if (isLifted) return this.#call(data, numberOf(tag as Hex) + 1);
         return to === undefined ? Promise.resolve("0x") : this.#call(data, numberOf(tag as Hex));
       },
     };
@@ -189,16 +179,6 @@ export class ScriptedPool {
     const feeds = { markets: {}, staleAfterSeconds: 7_200, staleAfterSecondsOf: {}, sequencer: undefined };
     const plan = planOf(POOL, { tripwires, pools: [], feeds }, () => []);
     return Watcher.open(plan, this.head, { ...this.deps, ...(store && { store }) });
-  }
-
-  #listLogs(address: Hex | undefined): readonly object[] {
-    if (this.lifting === null) return [];
-    if (address === TIMELOCK) return [{ address, blockNumber: toBeHex(ORIGIN + this.lifting.scheduled) }];
-
-    const data = AbiCoder.defaultAbiCoder().encode(["address", "uint256", "bytes"], [POOL, 0, "0x"]);
-    return address === undefined
-      ? [{ address: TIMELOCK, topics: [EXECUTED, id("operation"), toBeHex(0, 32)], data }]
-      : [];
   }
 
   #blockOf(minute: number): Block {

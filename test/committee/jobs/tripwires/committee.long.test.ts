@@ -18,6 +18,7 @@ import { verifyOrder } from "../../../../committee/commands/verify-order.ts";
 import { verify } from "../../../../committee/commands/verify.ts";
 import type { PageState } from "../../../../committee/page/types.ts";
 import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
+import { addAcceptedGaps } from "../../../fixtures/acceptedGaps.ts";
 import { eventually, memberConfig } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
@@ -62,10 +63,13 @@ describe("Nodes with tripwires", () => {
     ).finally(server.close);
     expect([isFine, lines[3]]).to.deep.equal([true, `ok    ${steps[3]!.text}`]);
 
+    const gaps = await addAcceptedGaps(world.connection, world.dao);
+    const now = await world.connection.networkHelpers.time.latest();
+    await gaps.acceptGap(world.guardian, world.aave.pool, world.link, 30_00, 100_00, now, { gasLimit: 3e6 });
     await world.aave.configurator.connect(world.dao).setReserveFreeze(world.link, false, { gasLimit: 3e6 });
     proposals.length = 0;
     for (let block = 0; block < 3; block++) await mine();
-    expect(proposals, "orders after the DAO has lifted the freeze").to.deep.equal([]);
+    expect(proposals, "orders after the DAO has accepted the gap").to.deep.equal([]);
   });
 
   it("add up their signatures when they are a block apart and have different sources", async () => {

@@ -27,10 +27,7 @@ describe("The tripwires, on seeded sources, prices, outages, restarts and liftin
   it("W4 count a feed for as long as its heartbeat says, and no longer", holds("heartbeat"));
   it("W4 see a depeg behind a rate while ether moves", holds("depegBehindRate"));
   it("W5 judge after a restart as a watcher that ran", holds("restart"));
-  it(
-    "W6 order a lifted freeze again only for a gap that did not stand when the DAO decided",
-    holds("lifting"),
-  );
+  it("W6 order a lifted freeze again only for a gap that the DAO has not named", holds("lifting"));
   it("W8 call an asset blind exactly when a fall would trip nothing", holds("blindness"));
   it(
     "W9 freeze the asset whose price is wrong, and only alert where two cannot be told apart",

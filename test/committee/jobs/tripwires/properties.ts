@@ -202,8 +202,8 @@ export const PROPERTIES = {
   },
 
   /**
-   * A gap brings a freeze, and changes before the DAO decides to lift it. Then it stays, widens before or after the lifting is
-   * executed, or closes and comes back. Where no timelock shows the decision, the gap had not widened before it.
+   * A gap brings a freeze, and changes before a proposal names it. Then it stays, widens before or after the lifting is
+   * executed, or closes and comes back.
    */
   async lifting(dice: Dice): Promise<void> {
     const pool = new ScriptedPool();
@@ -214,7 +214,7 @@ export const PROPERTIES = {
     ];
     const [liftAt, returnAt, endAt] = [40, 70, 90];
     const changeAt = later === "widens in the timelock" ? dice.between(34, 38) : 55;
-    if (lifted < first || dice.chance(0.5)) pool.lifting = { scheduled: 32, executed: liftAt };
+    pool.named = { ratio: lifted, proposed: 32, executed: liftAt };
     const market: Path = (minute) => {
       if (minute < changeAt) return minute < 0 ? 1 : minute < 20 ? first : lifted;
       if (later === "returns") return minute < returnAt ? 1 : lifted;
