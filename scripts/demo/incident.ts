@@ -120,7 +120,11 @@ async function play(story: Story, given: Stage<IncidentBlock>): Promise<Incident
     const seen = { block, second, feedUsd, marketUsd, isFrozen, guarded, control, ...(vault && { vault }) };
     const prices = { ...round.prices, [PLAYED]: feedUsd };
     stage.record({ kind: "hour", ...round, hour, prices, markets, incident: seen, tripwires: shown });
-    const isVaultNext: boolean = isFrozen && vault?.isFrozen === false && second < VAULT_PATIENCE_S;
+
+    const isWithdrawalNext: boolean = vault?.isFrozen === true && vault.guarded.withdrawnUsd === 0;
+    if (isWithdrawalNext && vaults) await awaitWithdrawal(vaults);
+
+    const isVaultNext: boolean = isFrozen && (vault?.isFrozen === false || isWithdrawalNext) && second < VAULT_PATIENCE_S;
     const hasTripped = shown?.alerts.some(({ pool, isActive }) => isActive && pool === vaults?.pool) === true;
     second = isVaultNext
       ? second + (hasTripped ? BLOCK_S : EARLY_STEP_S)
@@ -176,6 +180,13 @@ async function awaitNodes(
     if (isDone || performance.now() > deadline) return states;
     await delay(POLL_MS);
   }
+}
+
+/** Gives the nodes the time between two blocks to send the withdrawal that follows a vault's freeze. */
+async function awaitWithdrawal({ isWithdrawalSent }: Vaults): Promise<void> {
+  const deadline = performance.now() + BLOCK_S * 1_000;
+
+  while (!(await isWithdrawalSent()) && performance.now() < deadline) await delay(POLL_MS);
 }
 
 /** Whether an order for this market waits for the next block. */

@@ -79,7 +79,7 @@ export function narrowed(accepted: Accepted, series: readonly Seen[], limits: Th
 }
 
 /**
- * Whether a trip goes beyond what was accepted: the rule must trip again, in the same direction, on what has changed since.
+ * Whether a trip goes beyond what was accepted: the rule must trip again, in the same direction, once the accepted gap is taken out.
  *
  * - W6 No freeze is ordered for the gap that the DAO has named, until the gap is wider by a rule's threshold.
  */
@@ -89,15 +89,20 @@ export function isBeyond(
   series: readonly Reading[],
   limits: Thresholds,
 ): boolean {
-  const since = series.filter((one) => one.at >= at);
-  const rebased = since.map(({ price = NaN, floor = 0, backing = NaN, ...rest }) => ({
+  const rebased = series.map(({ price = NaN, floor = 0, backing = NaN, ...rest }) => ({
     ...rest,
     price: GAP_RULES.includes(rule) ? price * ratio : price,
     floor: floor * ratio,
     backing: backing / cover,
   }));
-  return (GAP_RULES.includes(rule) ? GAP_RULES : [rule]).some((name) => {
-    const again = RULES[name](rebased, limits);
+  const tripsOn = (readings: readonly Reading[], name: RuleName = rule): boolean => {
+    const again = RULES[name](readings, limits);
     return again !== null && again.found > again.expected === trip.found > trip.expected;
-  });
+  };
+
+  if (GAP_RULES.includes(rule)) return GAP_RULES.some((name) => tripsOn(rebased, name));
+
+  // A jump that the proposer could see is accepted, but no further one.
+  const wasSeen = tripsOn(rebased.filter((one) => one.at <= at));
+  return tripsOn(wasSeen ? rebased.filter((one) => one.at >= at) : rebased);
 }

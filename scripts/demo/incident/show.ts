@@ -32,9 +32,9 @@ export function tellIncident(): Teller<IncidentBlock, Common & IncidentSum> {
     ];
     const alerts = (line.tripwires?.alerts ?? []).map(({ rule, sentence }) => `    ${rule}: ${sentence}`);
     const frozen = isFrozen ? ["    The members' order has frozen the guarded market."] : [];
-    const withdrawn = vault?.isFrozen
+    const withdrawn = vault?.guarded.withdrawnUsd
       ? [
-          `    Their order has frozen the guarded vault, and taken ${usd(vault.guarded.withdrawnUsd)} out of its market.`,
+          `    They have frozen the guarded vault, and taken ${usd(vault.guarded.withdrawnUsd)} out of its market.`,
         ]
       : [];
     return [

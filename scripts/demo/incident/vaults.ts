@@ -83,6 +83,7 @@ async function openVault({ chain, assets, parameters }: AssetSite, story: Story,
   return {
     vault,
     suppliedUsd: Number(supplied) / 1e6,
+    isWithdrawalSent: async (): Promise<boolean> => (await usdc.balanceOf(vault, { blockTag: "pending" })) > 0n,
     /** The attacker borrows all that is idle: it is never more than the story's loan. */
     attack: async () => {
       const { totalSupplyAssets, totalBorrowAssets } = await morpho.market(id);
@@ -145,6 +146,7 @@ export async function deployVaults(site: AssetSite, story: Story, world: World, 
     marketId,
     pool: addressOf(guarded.vault).toLowerCase(),
     suppliedUsd: guarded.suppliedUsd,
+    isWithdrawalSent: guarded.isWithdrawalSent,
     /** The attacker's calls in the block of this second. */
     attackAt: async (second: number) =>
       second < story.loan.at ? [] : [...(await guarded.attack()), ...(await control.attack())],
