@@ -124,7 +124,8 @@ async function play(story: Story, given: Stage<IncidentBlock>): Promise<Incident
     const isWithdrawalNext: boolean = vault?.isFrozen === true && vault.guarded.withdrawnUsd === 0;
     if (isWithdrawalNext && vaults) await awaitWithdrawal(vaults);
 
-    const isVaultNext: boolean = isFrozen && (vault?.isFrozen === false || isWithdrawalNext) && second < VAULT_PATIENCE_S;
+    const isVaultNext: boolean =
+      isFrozen && (vault?.isFrozen === false || isWithdrawalNext) && second < VAULT_PATIENCE_S;
     const hasTripped = shown?.alerts.some(({ pool, isActive }) => isActive && pool === vaults?.pool) === true;
     second = isVaultNext
       ? second + (hasTripped ? BLOCK_S : EARLY_STEP_S)

@@ -19,7 +19,11 @@ export interface ProposingDeps extends Pick<VisitorAccess, "rpc" | "openSlowRpc"
   readonly log?: ReaderDeps["log"];
   readonly store?: ReaderDeps["store"] | undefined;
   readonly config: Partial<Pick<Config, "pools" | "hooks">> & {
-    readonly chain: { readonly chainId: number; readonly multicall: Hex };
+    readonly chain: {
+      readonly chainId: number;
+      readonly multicall: Hex;
+      readonly guardian?: Hex | undefined;
+    };
     readonly proposals?: Omit<NonNullable<Config["proposals"]>, "oracle" | "submitStageMs"> | undefined;
   };
   readonly clock: { now(): number };

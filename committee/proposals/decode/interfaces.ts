@@ -196,6 +196,7 @@ export const INTERFACES = {
     reinstate(uint8 member) | lets member {member} of the committee sign again
     approveVault(address who) | lets {target} move the treasury into the vault {who}
     setEdge((address source, address who, bytes32,uint16,uint16,uint8,uint8,uint8,uint16,uint32,uint32,uint128,uint128)) | lets scores move the treasury from {source} to {who}
+    acceptGap(address, address, address collateral, uint64 marketBps, uint16 backedBps, uint64) | keeps tripwires from freezing {collateral} at a market price of {marketBps} bps of the pool's, with a backing of {backedBps} bps
     setTotalCap(uint128 cap) | lets {target} move up to {cap} units a day
     setEmissionPerSecond(address who, address[] rewards, uint88[] rates) | sets the rewards {rewards} for holders of {who} to {rates} units a second
     list(bytes32 market, (uint16,uint16,uint16,uint16,uint16,uint16,uint16,uint32,uint32,uint32,uint128)) | sells cover for {market}${LAYER_ZERO.caution}`,

@@ -83,7 +83,8 @@ async function openVault({ chain, assets, parameters }: AssetSite, story: Story,
   return {
     vault,
     suppliedUsd: Number(supplied) / 1e6,
-    isWithdrawalSent: async (): Promise<boolean> => (await usdc.balanceOf(vault, { blockTag: "pending" })) > 0n,
+    isWithdrawalSent: async (): Promise<boolean> =>
+      (await usdc.balanceOf(vault, { blockTag: "pending" })) > 0n,
     /** The attacker borrows all that is idle: it is never more than the story's loan. */
     attack: async () => {
       const { totalSupplyAssets, totalBorrowAssets } = await morpho.market(id);

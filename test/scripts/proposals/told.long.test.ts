@@ -1,9 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { parseEther } from "ethers";
+import { ZeroAddress, parseEther } from "ethers";
 import type { EthereumProvider } from "hardhat/types/providers";
+import { acceptedGapsAbi } from "../../../committee/lib/abi.ts";
+import { lowerHex } from "../../../committee/lib/hex.ts";
 import { CREATE2_FACTORY, CREATE2_FACTORY_CODE } from "../../../scripts/planning/create2-factory.ts";
+import { deployOracle } from "../../fixtures/deployOracle.ts";
 import { anEndpoint } from "../assess/anEndpoint.ts";
 import { PAYEE, aFundedDao } from "./aFundedDao.ts";
 import type { Dao } from "./aFundedDao.ts";
@@ -48,6 +51,27 @@ describe("What review and propose tell", function () {
     expect(second.stdout).to.contain(
       `The open proposal ${/Proposed as (\d+)/.exec(first.stdout)![1]!} sets a value`,
     );
+  });
+
+  it("W6 names a gap in the guardian's name, and creates the contract for that", async () => {
+    const { ethers } = dao.connection;
+    const { oracle } = await deployOracle(ethers);
+    const guardian = await ethers.deployContract("PauseGuardian", [oracle, dao.timelock, ZeroAddress]);
+    const line = "accept WETH's market price at 85 % of the pool's, with a backing of 95 %";
+    const propose = (...more: string[]) =>
+      dao.propose(line, "--guardian", guardian.target as string, ...more);
+
+    expect((await dao.propose(line)).stderr).to.contain("--guardian");
+    expect((await propose("--out", "gap")).stderr).to.contain("no AcceptedGaps yet");
+
+    const sent = await propose("--key", dao.key, "--send", "--accept", "Strict", "--out", "gap");
+    expect(sent.code, sent.stderr).to.equal(0);
+    expect(sent.stdout).to.match(/eeps tripwires from freezing .* 8,?500 bps/);
+
+    const written = readFileSync(join(dao.folder, "gap/calls.json"), "utf8");
+    const [call] = (JSON.parse(written) as { calls: { data: string }[] }).calls;
+    const [, , asset, price, backing] = acceptedGapsAbi.decodeFunctionData("acceptGap", call!.data);
+    expect([lowerHex(asset as string), price, backing]).to.deep.equal([lowerHex(dao.weth), 85_00n, 95_00n]);
   });
 
   it("writes no proposal that could undo a later change, but the transaction that mends that", async () => {
