@@ -39,14 +39,16 @@ contract VenusHoldingAdapter is VenusPauseAdapter, PriceHolds {
 
     function rungOf(address target, address asset) public view override returns (Rung rung) {
         rung = super.rungOf(target, asset);
-        if (rung == Rung.None || !_isHolding()) return rung;
+        if (rung < Rung.Freeze || !_isHolding()) return rung;
 
-        if (_held[BORROW] | _held[VAI] != 0) {
-            return rung >= Rung.Freeze && _held[BORROW] & _bitsOf(asset) == 0 ? Rung.Freeze : Rung.None;
-        }
+        if (_held[BORROW] & _bitsOf(asset) != 0) return Rung.None;
         for (uint256 kind = 0; kind < KINDS && rung == Rung.Pause; ++kind) {
             if (_held[kind] != 0) rung = Rung.Freeze;
         }
+    }
+
+    function isPoolLending() public view override returns (bool) {
+        return _held[BORROW] | _held[VAI] != 0 || super.isPoolLending();
     }
 
     /// @dev A comptroller never takes a market off this list.

@@ -15,6 +15,7 @@ import type { System } from "../fork/system.ts";
 import { tryBounds } from "./drills/bounds.ts";
 import { passCalmDay } from "./drills/calm-day.ts";
 import { passCrash } from "./drills/crash.ts";
+import { tryHolds } from "./drills/holds.ts";
 import { takeBackGate, voteOnProposals } from "./drills/proposals.ts";
 import { takeBackRoles, takeBackValues } from "./drills/removal.ts";
 import { raiseEveryRung } from "./drills/rungs.ts";
@@ -35,6 +36,7 @@ const DRILLS: Readonly<Record<DrillName, (system: System) => Promise<Findings>>>
   "tripled-price": triplePrices,
   "stuck-feed": stickFeeds,
   bounds: tryBounds,
+  holds: tryHolds,
   rungs: raiseEveryRung,
   proposals: voteOnProposals,
   roles: takeBackRoles,

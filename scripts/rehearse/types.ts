@@ -6,6 +6,7 @@ export const DRILL_TITLES = {
   "tripled-price": "A tripled price",
   "stuck-feed": "A stuck feed",
   bounds: "Bounds on prices",
+  holds: "A hold on a low price",
   rungs: "Every rung",
   proposals: "A drain and a harmless proposal",
   roles: "Taking back the roles",

@@ -104,7 +104,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`PauseGuardian.trigger`, `BoundedCall`: `NotEnoughGas`",
   ],
   G4: [
-    "Anyone can trigger on a fresh breach. A round counts once, a stale score never, and once the DAO has undone a rung, the same breach does not raise that rung or a lower one again. A freeze that only a shared switch has undone is raised again. A signed order dies with the guardian's next raise, but works again if others move the ladder away and back.",
+    "Anyone can trigger on a fresh breach. A round counts once, a stale score never, and once the DAO has undone a rung, the same breach does not raise that rung or a lower one again. A freeze that only a shared switch has undone is raised again, and one that leaves the pool lending hides no lower rung. A signed order dies with the guardian's next raise, but works again if others move the ladder away and back.",
     "`BreachLadder`: reasons `RoundAlreadyUsed`, `ScoreStale`",
   ],
   G5: [
@@ -116,7 +116,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`TooFewObservations`, `TooFewSigners`, and H1, H2, G1, G5",
   ],
   M1: [
-    "The transaction that freezes a Morpho vault's collateral withdraws what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Anyone can repeat that while the collateral's caps are 0, and at no other time.",
+    "A freeze of a Morpho vault's collateral only closes its caps. While they are 0, and at no other time, anyone can withdraw what the vault has in its Blue markets and nobody has borrowed; on MetaMorpho as far as an idle market has room. Nodes do so.",
     "`WithdrawingFreeze.withdrawIdle`: `NotFrozen`; event `IdleWithdrawn`",
   ],
   M2: [
@@ -128,7 +128,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`WithdrawingFreeze`, `BoundedCall.tryCall`: event `WithdrawalFailed`",
   ],
   M4: [
-    "No sender gets a freeze without its withdrawal by giving little gas. A withdrawal that failed can be repeated.",
+    "No sender makes a withdrawal fail by giving little gas. A withdrawal that failed can be repeated.",
     "`WithdrawingFreeze`: `NotEnoughGas`",
   ],
   M5: [
@@ -162,6 +162,30 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   B5: [
     "A bound is created only while it does not act and its sources fit its line. The proposal that installs it reverts if the price would move by over 0.5 %, or if the pool reads another source than was reviewed.",
     "`PriceBound`: `SourceOffLine`, `PriceWouldMove`; `PriceBound.requireSamePrice`: `SourceReplaced`",
+  ],
+  L1: [
+    "A hold takes the signatures that a freeze of its market takes, and an order works once.",
+    "`PriceHolds.submitHold`: `NoAuthority`, `WrongNonce`",
+  ],
+  L2: [
+    "A hold lasts an hour at most. Anybody can end it afterwards, and at once when the guardian is disabled on its market.",
+    "`PriceHolds.endHolds`",
+  ],
+  L3: [
+    "The holds of any seven days stop the pool for no longer than their budget, grace periods included. Only a Keep order makes a switch last, and that takes what a pause takes.",
+    "`PriceHolds.nextHoldUntil`: `HoldBudgetSpent`",
+  ],
+  L4: [
+    "The end of a hold opens only switches that holds have set, and that no other hold needs. Members keep those that another admin has set again meanwhile.",
+    "`PriceHolds._writeSwitches`; `committee/jobs/tripwires/holds/other-admins.ts`",
+  ],
+  L5: [
+    "A hold is no rung: neither its beginning nor its end changes what `rungOf` says, and a raise outlasts it.",
+    "`rungOf` and `raise` of each holding adapter",
+  ],
+  L6: [
+    "A member signs a hold only while its own rules prove the price wrong, and an end only once they prove it right.",
+    "`committee/jobs/tripwires/holds/prices.ts`",
   ],
   T1: [
     "A trailing cap is never set above usage plus headroom, and falls below that only to a limit of T3.",
@@ -392,8 +416,8 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
   ],
   W5: ["A node that restarts judges as one that ran.", "`History`, `Trust.recallDepths`"],
   W6: [
-    "Only a decision about that asset, made after its gap appeared, accepts a gap; in doubt, nodes freeze once more. They also freeze again when the gap is wider by a rule's threshold. A blind reading changes nothing of that. Rules spend the last order that people have only to restore a freeze.",
-    "`isBeyond`, `Freezes`, `findDecision`, `findMarket`",
+    "A lifting accepts no gap: only the DAO's call that names one does. Nodes freeze again when the gap is wider by a rule's threshold, or has closed and returns. A blind reading changes nothing of that. Rules spend the last order that people have only to restore a freeze.",
+    "`AcceptedGaps`: `NotConfigurator`; `isBeyond`, `Freezes`, `findMarket`",
   ],
   W7: [
     "No faulty member's evidence delays an honest order. A signer that does not send costs one turn.",

@@ -10,7 +10,7 @@ import { pageTable, withBlock } from "./block.ts";
 import { CLIENTS_BEGIN, renderClients } from "./clients.ts";
 import { GAS_BEGIN, gasBlocks } from "./gas.ts";
 import { GUARANTEES } from "./guarantee-list.ts";
-import { PROTOCOLS_BEGIN, renderProtocols } from "./protocols.ts";
+import { PROTOCOLS_BEGIN, renderHolds, renderProtocols } from "./protocols.ts";
 import { renderCommands } from "./reference/commands.ts";
 import { renderContracts } from "./reference/contracts.ts";
 import { callerList } from "./roles.ts";
@@ -126,6 +126,7 @@ async function main({ check }: { readonly check: boolean }): Promise<void> {
       PROTOCOLS_BEGIN,
       renderProtocols(),
     ),
+    "docs/holds.md": withBlock("docs/holds.md", PROTOCOLS_BEGIN, renderHolds()),
     "docs/operators.md": withBlock("docs/operators.md", CLIENTS_BEGIN, renderClients()),
     "docs/node-json.md": renderNodeKeys(),
   };

@@ -34,13 +34,26 @@ const ACTIONS: Readonly<Record<string, string>> = {
   liquidate: "liquidations",
 };
 
-export function renderProtocols(): string {
-  const promises = JSON.parse(readFileSync("test/protocols/promises.json", "utf8")) as Record<
-    string,
-    Promises
-  >;
+const listPromises = (): Promises[] =>
+  Object.values(JSON.parse(readFileSync("test/protocols/promises.json", "utf8")) as Record<string, Promises>);
 
-  const rows = Object.values(promises).map(({ title, freeze, leak, otherLeak, sharedLoss, refused }) => {
+export function renderHolds(): string {
+  const rows = listPromises().map(({ title, hold }) => [
+    title,
+    hold.stops ?? `None. ${hold.whyNone ?? ""}`,
+    ...[hold.overpricedUsd, hold.liquidatedUsd, hold.cheapDebtUsd].map(
+      (usd) => usd?.toLocaleString("en-US") ?? "not lent",
+    ),
+  ]);
+
+  return pageTable(
+    ["protocol", "a hold", "collateral tripled", "collateral 35 % low", "debt at a third"],
+    rows,
+  );
+}
+
+export function renderProtocols(): string {
+  const rows = listPromises().map(({ title, freeze, leak, otherLeak, sharedLoss, refused }) => {
     const leaks = [leak ?? [], otherLeak ?? [], sharedLoss ?? []]
       .flat()
       .map(({ how, usd }) => `**USD ${usd.toLocaleString("en-US")}.** ${how}`);

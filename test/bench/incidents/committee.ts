@@ -10,11 +10,14 @@ import { SHARING_CORES } from "../../../scripts/local-chain/committee.ts";
 import { PLAIN_KEYS, startTogether } from "../../../scripts/local-chain/members.ts";
 import type { Member } from "../../../scripts/local-chain/members.ts";
 import { HOST } from "../../../scripts/local-chain/ports.ts";
+import type { IPriceHolds } from "../../../types/ethers-contracts/index.ts";
 import type { Installed, NodeFile } from "./install.ts";
 import type { World } from "./world.ts";
 
 const POLL_MS = 20;
 const STUCK_MS = 180_000;
+const HOLD_MS = 3_000;
+const RENEWAL_S = 900;
 
 export type Committee = Awaited<ReturnType<typeof startCommittee>>;
 
@@ -103,6 +106,17 @@ export async function startCommittee({ connection }: World, { members, configs }
       );
 
       return event && evidenceIn(reasonIn((await event.getTransaction()).data))?.tripwire;
+    },
+
+    /** Gives an order to hold the time of a block, where one is due. Resolves with whether a hold is in force or on its way. */
+    async awaitHold(holds: IPriceHolds): Promise<boolean> {
+      const now = await connection.networkHelpers.time.latest();
+      const ends = await Promise.all(
+        (await holds.heldMarkets()).map(async (id) => Number((await holds.holdOf(id)).until)),
+      );
+      if (ends.length > 0 && ends.every((end) => end > now + RENEWAL_S)) return true;
+
+      return (await waitAtMost(HOLD_MS, hasSent)) || ends.length > 0;
     },
 
     /** The next start begins with empty stores. */

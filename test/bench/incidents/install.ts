@@ -2,11 +2,13 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Wallet, parseEther } from "ethers";
+import type { DeploymentRecord } from "../../../scripts/deploy/engine/record.ts";
 import { runBreakwater } from "../../../scripts/fork/commands.ts";
 import { addressOf } from "../../../scripts/planning/plan.ts";
 import type { Call } from "../../../scripts/planning/plan.ts";
 import { makeMembers, memberFileOf, readModels, writeKey } from "../../../scripts/local-chain/members.ts";
 import type { Member } from "../../../scripts/local-chain/members.ts";
+import type { IPriceHolds } from "../../../types/ethers-contracts/index.ts";
 import type { Incident } from "./incident.ts";
 
 // All paths are relative to the incident's folder, which is the working directory.
@@ -20,6 +22,8 @@ export interface Installed {
   readonly members: readonly Member[];
   /** What `config` has written for each member. */
   readonly configs: readonly NodeFile[];
+  /** Undefined on a protocol without holds. */
+  readonly holds: IPriceHolds | undefined;
 }
 
 /** The keys of node.json that a replay reads. */
@@ -114,5 +118,10 @@ export async function install(incident: Incident, port: number): Promise<Install
     return readJson(out) as NodeFile;
   };
 
-  return { members, configs: await Promise.all(members.map(configure)) };
+  const { contracts } = readJson(RECORD_FILE) as DeploymentRecord;
+  const [, adapter] = Object.entries(contracts).find(([id]) => id.endsWith("HoldingAdapter")) ?? [];
+  const holds =
+    adapter && (await incident.world.connection.ethers.getContractAt("IPriceHolds", adapter.address));
+
+  return { members, configs: await Promise.all(members.map(configure)), holds };
 }

@@ -66,6 +66,8 @@ interface Play {
   /** What the taker calls before its moves. */
   readonly refill?: readonly Call[];
   readonly committee?: Committee;
+  /** The nodes go on after the freeze for as long as they hold. The taker ends a hold that has expired. */
+  readonly holds?: Installed["holds"];
   /** The replay ends once nearly so much is lost. */
   readonly mostUsd?: number;
 }
@@ -87,10 +89,11 @@ function findEnd(loss: LossFile, hasRefills: boolean): number {
   return hasRefills ? end : Math.min(end, last + NEAR_CHANGE_S);
 }
 
-async function play(incident: Incident, { start, refill = [], committee, mostUsd = Infinity }: Play) {
+async function play(incident: Incident, { start, refill = [], committee, holds, mostUsd = Infinity }: Play) {
   const { loss, world } = incident;
   const end = findEnd(loss, refill.length > 0);
   let freeze: Replayed["freeze"] = null;
+  let isServed = committee !== undefined;
   let lostUsd = 0;
 
   for (let second = 0, before = -1; second < end && lostUsd < NEARLY * mostUsd;) {
@@ -101,16 +104,25 @@ async function play(incident: Incident, { start, refill = [], committee, mostUsd
       loss.priceFault === "stuck",
     );
     const moves = incident.listMoves(freeze !== null);
-    await world.mine(time, [...prices, ...incident.listMints(second, before), ...refill, ...moves]);
+    const ending = holds ? [callOf(holds, "endHolds", [])] : [];
+    await world.mine(time, [
+      ...prices,
+      ...incident.listMints(second, before),
+      ...refill,
+      ...ending,
+      ...moves,
+    ]);
 
     const rule: string | undefined = freeze === null ? await committee?.findOrder() : undefined;
-    if (rule !== undefined) {
-      freeze = { rule, second };
+    if (rule !== undefined) freeze = { rule, second };
+
+    const isBusy: boolean =
+      isServed && committee !== undefined && (await serveNodes(committee, time, start + before));
+    if (isServed && freeze !== null && !(holds && (await committee?.awaitHold(holds)))) {
+      isServed = false;
       await committee?.stop();
     }
 
-    const isBusy =
-      committee !== undefined && freeze === null && (await serveNodes(committee, time, start + before));
     const next = isBusy ? second + BLOCK_S : findNextSecond(loss, second, end);
     if (freeze !== null || next >= end) await world.mine(time, [await incident.withdrawSpare()]);
 
@@ -192,7 +204,7 @@ async function replay(loss: LossFile, folder: string): Promise<Replayed> {
   const { now, calm, start } = await withNodes(incident, installed, async (committee, start) => ({
     start,
     calm: await networkHelpers.takeSnapshot(),
-    now: await play(incident, { start, refill, committee, mostUsd }),
+    now: await play(incident, { start, refill, committee, holds: installed.holds, mostUsd }),
   }));
   await calm.restore();
   const withoutNodes = await play(incident, { start, refill, mostUsd });
