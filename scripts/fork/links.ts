@@ -1,10 +1,12 @@
 // Which feeds of a fork move together. The rule: each coin has one price in dollars, and every feed reports its coin's
 // price divided by that of its quote. A coin that is known only by a rate moves with that rate's quote.
+import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { DOLLAR } from "../../committee/scoring/scores/pool/types.ts";
 import { seriesBehind } from "../live-pool/history.ts";
 import type { Leg } from "../live-pool/oracles.ts";
 import { familyOf } from "../market-data/symbols.ts";
+import type { BoundParameters } from "../planning/schemas/price-bounds.ts";
 
 export interface Feed {
   readonly address: Hex;
@@ -38,6 +40,8 @@ export interface Asset {
   readonly references: readonly Feed[];
   /** The feeds that the pool's oracle reads only to check a price, or in its place: Venus's pivot and fallback. */
   readonly checks?: readonly Feed[];
+  /** The feed of the market's price that its bound reads. */
+  readonly witness?: Feed | undefined;
   /** Undefined where Breakwater has no reader of the pool. */
   readonly formula?: PriceFormula | undefined;
 }
@@ -71,6 +75,19 @@ export function addQuotes(feeds: readonly Feed[], legs: readonly Leg[]): readonl
     const quotedIn = named.find(({ address }) => address === quoteLeg?.feed);
 
     return quotedIn === undefined ? feed : { ...feed, quotedIn };
+  });
+}
+
+/** A witness that answers in coins is a rate to its bound's base, whatever its description says. */
+export function listWitnessLegs(
+  bounds: Readonly<Record<string, Pick<BoundParameters, "base" | "witness">>>,
+  legs: readonly Leg[],
+): readonly Leg[] {
+  return Object.entries(bounds).flatMap(([symbol, { base, witness }]) => {
+    const coin = legs.find(({ feed, quote }) => feed === base?.toLowerCase() && quote === "USD")?.base;
+    if (witness?.isInCoins !== true || coin === undefined) return [];
+
+    return { feed: lowerHex(witness.feed), base: symbol, quote: coin };
   });
 }
 
@@ -108,11 +125,12 @@ export function linkFeeds(
   };
 
   const byName = feeds.map((feed) => feeds.filter((other) => isSameCoin(feed, other)));
-  const byAsset = assets.map(({ scored, lever, drivers, references }) => [
+  const byAsset = assets.map(({ scored, lever, drivers, references, witness }) => [
     scored,
     lever,
     findOwnFeed(drivers),
     ...references,
+    witness,
   ]);
 
   const byCheck = assets.flatMap((asset) =>

@@ -11,7 +11,7 @@ import type { OpenDeployment } from "../deploy/targets/pool/open.ts";
 import { DevError } from "../local-chain/errors.ts";
 import type { Fork } from "./chain.ts";
 import { placeFeed } from "./feeds.ts";
-import { chooseLever, type Asset } from "./links.ts";
+import { chooseLever, listWitnessLegs, type Asset } from "./links.ts";
 import type { ForkPool } from "./loans.ts";
 import { ForkMarket } from "./market.ts";
 import type { ForkOptions } from "./options.ts";
@@ -29,6 +29,8 @@ interface Candidate {
   readonly legs: readonly Hex[];
   readonly secondFeeds: readonly Hex[];
   readonly exchanges: readonly Hex[];
+  /** Of its bound. A trace misses one that keeps no past rounds. */
+  readonly witness: Hex | undefined;
 }
 
 function listCandidates({ input, breakwater }: OpenDeployment, pool: ForkPool | null): readonly Candidate[] {
@@ -47,6 +49,7 @@ function listCandidates({ input, breakwater }: OpenDeployment, pool: ForkPool | 
     ({ symbol, token }) => {
       const scored = scoredFeeds.find(({ asset }) => lowerHex(asset) === token)?.feed;
       const { feeds = [], exchanges = [] } = parameters.reserves[symbol]?.secondPrices ?? {};
+      const witness = parameters.bounds?.[symbol]?.witness?.feed;
 
       return {
         symbol,
@@ -55,6 +58,7 @@ function listCandidates({ input, breakwater }: OpenDeployment, pool: ForkPool | 
         legs: pool?.known.find((one) => one.token === token)?.oracle.legs.map(({ feed }) => feed) ?? [],
         secondFeeds: feeds,
         exchanges,
+        witness: witness === undefined ? undefined : lowerHex(witness),
       };
     },
   );
@@ -148,14 +152,19 @@ export async function takeOverFeeds(
   const watcher = pool && (await watchReferences(fork, pool, candidates));
   const pricesBefore = pool && (await readPrices(pool, (await fork.reader.pin()).at));
   const now = await fork.now();
-  const addresses = new Set([...primary, ...candidates.flatMap(({ secondFeeds }) => secondFeeds)]);
+  const addresses = new Set([
+    ...primary,
+    ...candidates.flatMap(({ secondFeeds }) => secondFeeds),
+    ...candidates.flatMap(({ witness }) => witness ?? []),
+  ]);
 
   const legs: readonly Leg[] = [
     { feed: panel.WETH, base: "ETH", quote: "USD" },
     ...(pool?.known.flatMap(({ oracle }) => oracle.legs) ?? []),
     { feed: panel.WBTC, base: "BTC", quote: "USD" },
   ];
-  const { feeds, listTraced } = await replaceAllFeeds(fork, pool, addresses, scored, legs);
+  const allLegs = [...legs, ...listWitnessLegs(deployment.input.parameters.bounds ?? {}, legs)];
+  const { feeds, listTraced } = await replaceAllFeeds(fork, pool, addresses, scored, allLegs);
 
   await fork.mineAt((await fork.now()) + 1);
   if (pool && pricesBefore)
@@ -185,7 +194,8 @@ export async function takeOverFeeds(
       ...(standIn ? [standIn] : []),
     ];
     const lever = chooseLever(drivers, own);
-    assets.push({ symbol, token, drivers, scored: own, references, checks, formula, lever });
+    const witness = candidate.witness && feeds.get(candidate.witness);
+    assets.push({ symbol, token, drivers, scored: own, references, checks, witness, formula, lever });
   }
 
   return {

@@ -2,7 +2,13 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Fork } from "../../../scripts/fork/chain.ts";
-import { addQuotes, chooseLever, type Asset, type Feed } from "../../../scripts/fork/links.ts";
+import {
+  addQuotes,
+  chooseLever,
+  listWitnessLegs,
+  type Asset,
+  type Feed,
+} from "../../../scripts/fork/links.ts";
 import { ForkMarket } from "../../../scripts/fork/market.ts";
 import { createRandom } from "../../../scripts/simulation/random.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
@@ -104,6 +110,41 @@ describe("The prices of a fork", () => {
       }
     }
   });
+
+  for (const isInCoins of [false, true])
+    it(`move a bound's witness in ${isInCoins ? "coins" : "dollars"} with the market, and not with a wrong feed`, () => {
+      const plain = [1, 2, 3].map((place) => ({
+        address: lowerHex(toBeHex(place, 20)),
+        start: 1e8,
+        closes: [],
+      }));
+      const base = plain[0]!.address;
+      const legs = [{ feed: base, base: "ETH", quote: "USD" }];
+      const bounds = { weETH: { base, witness: { feed: plain[2]!.address, isInCoins } } };
+      const feeds = addQuotes(plain, [...legs, ...listWitnessLegs(bounds, legs)]);
+      const [ether, own, witness] = feeds as [Feed, Feed, Feed];
+
+      const anAsset = (symbol: string, lever: Feed): Asset => ({
+        symbol,
+        token: lever.address,
+        lever,
+        drivers: [lever],
+        scored: null,
+        references: [],
+      });
+      const wrapper = { ...anAsset("weETH", own), witness };
+      const market = new ForkMarket(FORK, feeds, [anAsset("WETH", ether), wrapper], ether, 0);
+      const readAnswers = (): number[] => [own, witness].map((feed) => Number(market.answerOf(feed)) / 1e8);
+
+      market.move(market.assets, 0.5);
+      expect(readAnswers()).to.deep.equal([0.5, isInCoins ? 1 : 0.5]);
+
+      market.setWrong(wrapper, 3);
+      expect(readAnswers()).to.deep.equal([1.5, isInCoins ? 1 : 0.5]);
+
+      market.move([wrapper], 0.6);
+      expect(readAnswers()).to.deep.equal([1.5, isInCoins ? 0.6 : 0.3]);
+    });
 
   it("hold a stuck feed's answer, and say where sticking it would leave the pool's price right", async () => {
     for (let seed = 1; seed <= 100; seed++) {
