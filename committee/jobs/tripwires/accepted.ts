@@ -1,4 +1,5 @@
 import { GAP_RULES, marketOf, RULES } from "./rules.ts";
+import { withRawPrice } from "./raw-price.ts";
 import type { Seen } from "./readings.ts";
 import type { Reading, RuleName, Thresholds, Trip } from "./rules.ts";
 import { agree } from "./sources.ts";
@@ -7,7 +8,7 @@ import { agree } from "./sources.ts";
 export interface Accepted {
   /** When the proposer saw it, in unix seconds. No later jump is accepted. */
   readonly at: number;
-  /** The market's price as a multiple of the lending pool's. */
+  /** The market's price as a multiple of the lending pool's, or of the feed's behind a bound if that is farther off. */
   readonly ratio: number;
   /** The share of the supply that has a backing, 1 at most. */
   readonly cover: number;
@@ -21,7 +22,9 @@ const [CLOSED_SECONDS, NARROWED_SECONDS] = [600, 86_400];
 /** Both figures are 1 where all is well, and NaN where they are unknown. */
 const FIGURES = {
   ratio: (one: Seen, limits: Thresholds): number => {
-    const ratio = marketOf(one, limits) / (one.price ?? NaN);
+    const ofPool = marketOf(one, limits) / (one.price ?? NaN);
+    const ofFeed = marketOf(withRawPrice(one), limits) / (one.rawPrice ?? NaN);
+    const ratio = Math.abs(Math.log(ofFeed)) > Math.abs(Math.log(ofPool)) ? ofFeed : ofPool;
 
     // Where the named sources are lost, the feed that stands in may be the pool's own. It can show a gap, but not close one.
     return one.isLost && agree(ratio, 1) ? NaN : ratio;

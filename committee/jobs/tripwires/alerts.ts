@@ -75,10 +75,12 @@ export class Alerts {
 
   get all(): readonly AlertState[] {
     const active = [...this.#active.values()].map(({ alert, finding }) => {
+      if (alert.isOfRawPrice) return alert;
+
       const prices = isGapRule(alert.rule) ? this.#gaps.readPrices(alert) : readJumpPrices(finding);
       return { ...addBlindAssets(alert, finding), ...(prices && { prices }) };
     });
-    const unresolved = this.#gaps.listUnresolved(active);
+    const unresolved = this.#gaps.listUnresolved(active.filter(({ isOfRawPrice }) => !isOfRawPrice));
     const isUnresolved = (alert: AlertState): boolean =>
       unresolved.some(
         (one) =>
@@ -103,7 +105,7 @@ export class Alerts {
   followGaps(watcher: Watcher, findings: readonly Finding[]): void {
     const tripping = findings.flatMap((finding) => {
       const episode = this.#active.get(keyOf(finding));
-      return episode === undefined ? [] : addBlindAssets(episode.alert, finding);
+      return episode === undefined || finding.trip.isOfRawPrice ? [] : addBlindAssets(episode.alert, finding);
     });
 
     this.#gaps.follow(watcher, tripping);
@@ -120,7 +122,14 @@ export class Alerts {
       const key = keyOf(finding);
       const running = this.#active.get(key);
       // A trip that was in doubt, and is no longer, is news.
-      const isNews = running === undefined || (running.alert.mode === "alert" && finding.mode === "act");
+      const isConfirmed = running?.alert.mode === "alert" && finding.mode === "act";
+      const isOfOtherPrice = running?.alert.isOfRawPrice !== finding.trip.isOfRawPrice;
+
+      // An alert on the pool's price gives way to one on the raw feed only once it has been quiet.
+      const isRecent = running !== undefined && now - running.lastAt <= QUIET_SECONDS;
+      if (isRecent && isOfOtherPrice && finding.trip.isOfRawPrice && !isConfirmed) continue;
+
+      const isNews = running === undefined || isConfirmed || isOfOtherPrice;
       const episode = isNews ? this.#begin(finding, now, marketOf(finding.asset)) : running;
       episode.finding = finding;
       episode.lastAt = now;
@@ -230,6 +239,7 @@ export class Alerts {
       outcome: mode === "act" ? acting : `${describeDoubt(finding)}The rule only alerts.${byHand}`,
       isFrozen: finding.answer?.kind === "frozen",
       lift: watcher.survey.liftOf(asset),
+      ...(trip.isOfRawPrice && { isOfRawPrice: true }),
     };
     metrics.count("breakwater_tripwire_alerts_total", { rule, mode });
     metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));

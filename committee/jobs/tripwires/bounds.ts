@@ -1,4 +1,4 @@
-// A pool may read an asset's feed through a PriceBound. Rules judge the pool's price; this tells what the bound hides from them.
+// A pool may read an asset's feed through a PriceBound. This reads the feed behind it, and tells when the bound needs attention.
 import type { PinnedReader } from "../../chain/chain-reader.ts";
 import { aggregatorAbi } from "../../chain/feeds/feed.ts";
 import { boundAbi, feedAbi } from "../../lib/abi.ts";
@@ -37,6 +37,8 @@ export interface WatchedBound {
   readonly calls: readonly Call[];
   /** @param now Unix seconds. */
   readonly read: (answers: Answers, now: number) => readonly BoundNews[];
+  /** The feed's price as a multiple of the bound's. NaN unless the bound acts. */
+  readonly readRawRatio: (answers: Answers) => number;
 }
 
 /** Undefined where the source is no bound. */
@@ -86,7 +88,15 @@ export async function openBound(
     return news.filter((one) => one !== false);
   }
 
-  return { feedCall: hasRounds ? round : aggregatorAbi.at(terms.feed).latestAnswer(), calls: [status], read };
+  function readRawRatio(answers: Answers): number {
+    const { raw = 0n, answer = 0n } = answers(status) ?? {};
+
+    return raw === answer ? NaN : Number(raw) / Number(answer);
+  }
+
+  const feedCall = hasRounds ? round : aggregatorAbi.at(terms.feed).latestAnswer();
+
+  return { feedCall, calls: [status], read, readRawRatio };
 }
 
 type Status = Readonly<Record<"answer" | "ceiling" | "rate" | "line", bigint>>;

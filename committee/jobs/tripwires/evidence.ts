@@ -5,6 +5,7 @@ import { trueOf } from "../../lib/words.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { Past } from "../../pool/past.ts";
 import { look } from "./look.ts";
+import { judgeRawPrice } from "./raw-price.ts";
 import type { Seen } from "./readings.ts";
 import { highOf, lowOf, RULE_NAMES, RULES, THRESHOLDS } from "./rules.ts";
 import type { MarketShares, RuleName, Trip } from "./rules.ts";
@@ -25,6 +26,7 @@ const readingSchema = z.strictObject({
   hash: hex(32, "a block's hash"),
   at: z.int().min(0),
   price: amount,
+  rawPrice: amount,
   floor: amount,
   supply: amount,
   backing: amount,
@@ -58,13 +60,13 @@ const evidenceSchema = z.strictObject({
 export type Evidence = z.infer<typeof evidenceSchema>;
 type Cited = Evidence["readings"][number];
 
-const AMOUNTS = ["price", "floor", "supply", "backing", "escrow"] as const;
+const AMOUNTS = ["price", "rawPrice", "floor", "supply", "backing", "escrow"] as const;
 
 /** What each rule reads. The less is cited, the more members can confirm it from what they have read themselves. */
 const CITED: Readonly<Record<RuleName, readonly (keyof Cited)[]>> = {
-  "price-gap": ["price", "others"],
-  "stuck-price": ["price", "floor", "others"],
-  "price-jump": ["price", "markets"],
+  "price-gap": ["price", "rawPrice", "others"],
+  "stuck-price": ["price", "rawPrice", "floor", "others"],
+  "price-jump": ["price", "rawPrice", "markets"],
   "supply-jump": ["price", "supply", "backing"],
   "backing-short": ["price", "supply", "backing", "escrow"],
 };
@@ -74,6 +76,7 @@ export function reasonOf({ watcher: { plan, survey }, asset, rule, trip }: Findi
   const readings = trip.evidence.map(({ others = [], ...seen }) => {
     const all = {
       ...seen,
+      rawPrice: trip.isOfRawPrice && seen.rawPrice,
       markets:
         trip.market === undefined ? undefined : seen.markets?.filter(({ market }) => market === trip.market),
       others: others.map((one) => ({ source: one.source, price: one.price, range: one.range })),
@@ -122,7 +125,10 @@ export function tripOf({ tripwire, readings, thresholds }: Evidence): Trip<Seen>
     ...reading,
     others: others.map((one) => ({ ...one, depthUsd: null })),
   }));
-  return RULES[tripwire](series, { ...THRESHOLDS, ...thresholds });
+  const limits = { ...THRESHOLDS, ...thresholds };
+  const citesRawPrice = readings.some(({ rawPrice }) => rawPrice !== undefined);
+
+  return citesRawPrice ? judgeRawPrice(tripwire, series, limits) : RULES[tripwire](series, limits);
 }
 
 /** Members may ask Curve for the price of different amounts. All else differs by rounding only. */

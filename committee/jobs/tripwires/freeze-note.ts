@@ -4,7 +4,8 @@ import type { Block } from "../../chain/chain-reader.ts";
 import { areAlike, isBeyond, NOTHING, standing } from "./accepted.ts";
 import type { Accepted } from "./accepted.ts";
 import type { Frozen } from "./freezer.ts";
-import { GAP_RULES } from "./rules.ts";
+import { withRawPrice } from "./raw-price.ts";
+import { GAP_RULES, PRICE_RULES } from "./rules.ts";
 import { agree } from "./sources.ts";
 import type { Finding } from "./watcher.ts";
 
@@ -30,9 +31,11 @@ export interface Freeze extends Frozen {
 /** A trip that ends after an hour, and leaves no gap that the node can measure. */
 interface Jump {
   readonly at: number;
-  /** Where only the pool's price has jumped: the price from which it did. */
+  /** Where only a price has jumped: the price from which it did. */
   readonly fromPrice?: number;
   readonly hasFallen?: boolean;
+  /** Set where that is the price of the feed behind a bound. */
+  readonly isOfRawPrice?: true;
 }
 
 /** The block at which this node saw a freeze end. */
@@ -55,7 +58,9 @@ export const standingIn = ({ watcher, asset }: WatchedAsset, before: Accepted): 
 
 export function needsOrder(accepted: Accepted, finding: Finding): boolean {
   const { watcher, asset, rule } = finding;
-  const isNew = isBeyond(accepted, finding, watcher.seriesOf(asset, rule), watcher.plan.limitsOf(asset));
+  const series = watcher.seriesOf(asset, rule);
+  const judged = PRICE_RULES.includes(rule) ? [series, series.map(withRawPrice)] : [series];
+  const isNew = judged.some((one) => isBeyond(accepted, finding, one, watcher.plan.limitsOf(asset)));
 
   return isNew || accepted.at === 0;
 }
@@ -120,7 +125,8 @@ export function judgeEnd(
 function isUnanswered(jump: Jump | undefined, accepted: Accepted, { watcher, asset }: WatchedAsset): boolean {
   if (jump === undefined || jump.at <= accepted.at) return false;
 
-  const { price = Infinity } = watcher.seriesOf(asset, "price-jump").at(-1) ?? {};
+  const last = watcher.seriesOf(asset, "price-jump").at(-1);
+  const { price = Infinity } = (last && jump.isOfRawPrice ? withRawPrice(last) : last) ?? {};
   const { fromPrice = 0, hasFallen = false } = jump;
   const back = 1 + watcher.plan.limitsOf(asset).gapBps / 100_00;
 
@@ -140,9 +146,16 @@ function findJump(watched: WatchedAsset, known?: Jump): Jump | undefined {
     .filter(({ trip }) => (trip.evidence[0]?.at ?? 0) >= (known?.at ?? 0));
   if (jump === undefined) return known;
 
-  const { at = 0, price = NaN } = jump.trip.evidence.at(-1) ?? {};
-  const { found, expected } = jump.trip;
+  const { found, expected, evidence, isOfRawPrice } = jump.trip;
+  const { at = 0, price = NaN } = (isOfRawPrice ? evidence.map(withRawPrice) : evidence).at(-1) ?? {};
   const isOnlyOfPrice =
     known === undefined && others.length === 0 && jump.rule === "price-jump" && agree(price, found);
-  return { at, ...(isOnlyOfPrice && { fromPrice: expected, ...(found < expected && { hasFallen: true }) }) };
+  if (!isOnlyOfPrice) return { at };
+
+  return {
+    at,
+    fromPrice: expected,
+    ...(found < expected && { hasFallen: true }),
+    ...(isOfRawPrice && { isOfRawPrice }),
+  };
 }

@@ -15,6 +15,8 @@ import type { Survey, Watched } from "./survey.ts";
 /** All that a block says of one asset, before anybody decides what counts. NaN is unknown. */
 export interface Figures {
   readonly price: number;
+  /** That price without its bound, while the bound acts. */
+  readonly rawPrice?: number;
   readonly sources: readonly Said[];
   readonly supply: number;
   readonly backing: { readonly value: number; readonly age: number };
@@ -88,8 +90,12 @@ function readOwn(watched: Watched, answers: Answers, now: number): Figures {
     const price = valueOf(feed) || NaN;
     return { source: feed.source, kind, price, low: price, high: price, age: ageOf(feed) };
   };
+  const poolPrice = valueOf(watched.price) || NaN;
+  const rawPrice = poolPrice * (watched.bound?.readRawRatio(answers) ?? NaN);
+
   return {
-    price: valueOf(watched.price) || NaN,
+    price: poolPrice,
+    ...(rawPrice > 0 && { rawPrice }),
     sources: [
       ...feeds.map((feed) => saidBy(feed, "feed")),
       ...(reference ? [saidBy(reference, "stand-in")] : []),

@@ -2,8 +2,8 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Figures, Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
 import type { Reading } from "./rules.ts";
-import { judgeSources, rounded } from "./sources.ts";
-import type { Counted, Judgement } from "./sources.ts";
+import { agree, judgeSources, rounded } from "./sources.ts";
+import type { Counted, Judgement, Said } from "./sources.ts";
 import type { Watched } from "./survey.ts";
 import type { Trust } from "./trust.ts";
 
@@ -18,6 +18,10 @@ export interface Seen extends Reading {
   readonly rivals?: readonly Hex[];
 }
 
+/** The stand-in may be the very feed that a bound holds back. It would make the bounded price look wrong (W1). */
+const repeatsRawPrice = ({ kind, price }: Said, rawPrice = NaN): boolean =>
+  kind === "stand-in" && agree(price, rawPrice);
+
 /** What the rules may go by at one block, and why, by asset. */
 export function readingsOf(
   { block, figures }: Look,
@@ -26,20 +30,23 @@ export function readingsOf(
   trust: Trust,
 ) {
   const when = { block: Number(block.number), hash: block.hash, at: Number(block.timestamp) };
-  const withTrust = (asset: Hex, { price, sources }: Figures) => ({
+  const withTrust = (asset: Hex, { price, rawPrice, sources }: Figures) => ({
     price: rounded(price),
     restsOn: trust.feedsOf(asset),
     limits: plan.limitsOf(asset),
-    sources: sources.map((said) => ({ ...said, ...trust.knownOf(asset, said, when.at) })),
+    sources: sources
+      .map((said) => ({ ...said, ...trust.knownOf(asset, said, when.at) }))
+      .filter((said) => !repeatsRawPrice(said, rawPrice)),
   });
   const judgements = judgeSources(
     new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)])),
   );
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
-    const { price, supply, escrow, backing, cash, markets } = figures.get(asset) as Figures;
+    const { price, rawPrice = NaN, supply, escrow, backing, cash, markets } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);
     const amounts = Object.entries({
       price,
+      rawPrice,
       floor,
       supply,
       escrow,

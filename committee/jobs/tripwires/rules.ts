@@ -14,6 +14,8 @@ export interface Reading {
   readonly at: number;
   /** The lending pool's own price, USD. */
   readonly price?: number;
+  /** What that price would be without its bound, USD. Set only while the bound acts. */
+  readonly rawPrice?: number;
   /** The lowest price that its feed can report, USD. */
   readonly floor?: number;
   readonly others?: readonly SecondPrice[];
@@ -81,6 +83,8 @@ export interface Trip<R extends Reading = Reading> {
   readonly evidence: readonly R[];
   /** Set where the two figures are the value of a share in this market, and not the price of the token. */
   readonly market?: string;
+  /** Set where the rule trips only on the feed behind a bound. Then `found` is not the pool's price. */
+  readonly isOfRawPrice?: true;
 }
 
 /** Judges the last reading of a series, which is ordered by time. A replay passes the last `reboundSeconds` or more. */
@@ -226,6 +230,8 @@ export const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
 
 /** The rules that compare the pool's price with the market's. */
 export const GAP_RULES: readonly RuleName[] = ["stuck-price", "price-gap"];
+
+export const PRICE_RULES: readonly RuleName[] = ["price-jump", ...GAP_RULES];
 
 export const isGapRule = (rule: string): boolean => GAP_RULES.some((one) => one === rule);
 

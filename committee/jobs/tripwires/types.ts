@@ -86,6 +86,8 @@ export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"
   readonly isFrozen: boolean;
   /** The calls with which the DAO lifts a freeze. */
   readonly lift: readonly string[];
+  /** Set where the rule trips only on the feed behind a bound. That puts the pool's own price in no doubt. */
+  readonly isOfRawPrice?: true;
   /** Set where a gap has stopped tripping, but no working source has agreed with the pool's price since. */
   readonly isUnresolved?: true;
   /** Of an active or unresolved alert on a price, at the newest reading. Absent where no working source gives one. */
@@ -107,7 +109,7 @@ export const isOpen = ({ isActive, isUnresolved }: AlertState): boolean => isAct
 
 /** Whether an alert holds against its asset's price now. */
 export const isInDoubt = (alert: AlertState): alert is AlertState & { readonly rule: RuleName } =>
-  alert.rule !== "undone" && isOpen(alert);
+  alert.rule !== "undone" && alert.isOfRawPrice !== true && isOpen(alert);
 
 /** A reason not to rely on a pool's price of an asset. `rule` is null where none has tripped yet. */
 export interface Doubt extends Pick<AlertState, "pool" | "asset" | "prices" | "blindAssets"> {

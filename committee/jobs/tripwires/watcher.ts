@@ -16,10 +16,11 @@ import { look } from "./look.ts";
 import type { Look } from "./look.ts";
 import { countReferences } from "./modes.ts";
 import type { WatchPlan } from "./plans.ts";
+import { judgeRawPrice } from "./raw-price.ts";
 import { readingsOf } from "./readings.ts";
 import type { Seen } from "./readings.ts";
 import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
-import { GAP_RULES, RULE_NAMES, RULES } from "./rules.ts";
+import { GAP_RULES, PRICE_RULES, RULE_NAMES, RULES } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import type { Mode } from "./settings.ts";
 import type { Judgement } from "./sources.ts";
@@ -53,8 +54,6 @@ export interface Finding {
   /** Why a cautious node only alerts, although the rule is set to `act`. */
   readonly caution?: string;
 }
-
-const PRICE_RULES: readonly RuleName[] = ["price-jump", ...GAP_RULES];
 
 /** A look may trail the chain by so long. An early doubt waits for it, because that look may be the one that trips. */
 const LOOK_SECONDS = 120;
@@ -136,7 +135,9 @@ export class Watcher {
       return RULE_NAMES.flatMap((rule) => {
         const mode = this.plan.modeOf(asset, rule);
         if (mode === "off") return [];
-        const trip = RULES[rule](PRICE_RULES.includes(rule) ? settled : all, limits);
+
+        const series = PRICE_RULES.includes(rule) ? settled : all;
+        const trip = RULES[rule](series, limits) ?? judgeRawPrice(rule, series, limits);
         if (trip === null) return [];
 
         const rivals = GAP_RULES.includes(rule) ? this.#nameRivals(trip) : [];

@@ -1,5 +1,6 @@
 import type { Hex } from "../../lib/hex.ts";
 import { dollars, percent } from "../../lib/words.ts";
+import { withRawPrice } from "./raw-price.ts";
 import type { Seen } from "./readings.ts";
 import { isStill, sharesIn } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
@@ -18,7 +19,7 @@ export const span = (seconds: number): string =>
 export function sentenceOf(
   rule: RuleName,
   name: string,
-  { found, expected, evidence, market: lending }: Trip<Seen>,
+  { found, expected, evidence, market: lending, isOfRawPrice }: Trip<Seen>,
 ): string {
   const [first, last] = [evidence[0], evidence.at(-1)] as [Seen, Seen];
   const [now, due, time] = [figure(found), figure(expected), span(last.at - first.at)];
@@ -26,21 +27,26 @@ export function sentenceOf(
   const floor = expected < (last.floor ?? 0) ? `, under the feed's floor of $${figure(last.floor ?? 0)}` : "";
   const isBound = last.others?.some(({ range }) => range?.includes(expected)) === true;
   const market = `$${due}${isBound ? (expected < found ? " or less" : " or more") : ""}`;
+
+  const [who, whose] = isOfRawPrice ? ["The feed", "The feed's"] : ["The pool", "The pool's"];
+  const [start, end] = isOfRawPrice ? [withRawPrice(first), withRawPrice(last)] : [first, last];
+  const bounded = isOfRawPrice ? ` A bound holds the pool's price at $${figure(last.price ?? NaN)}.` : "";
+
   const claims = {
-    "price-gap": `The pool prices ${name} at $${now} and the market at ${market}, ${apart} apart`,
-    "stuck-price": isStill(first.price, last.price)
-      ? `The pool's price of ${name} has stood at $${now} for ${time} while the market is at ${market}${floor}`
-      : `The pool's price of ${name} has kept away from the market's for ${time}: $${now} against ${market}`,
+    "price-gap": `${who} prices ${name} at $${now} and the market at ${market}, ${apart} apart`,
+    "stuck-price": isStill(start.price, end.price)
+      ? `${whose} price of ${name} has stood at $${now} for ${time} while the market is at ${market}${floor}`
+      : `${whose} price of ${name} has kept away from the market's for ${time}: $${now} against ${market}`,
     "price-jump": lending
       ? `A share of the market ${lending} of ${name} rose from $${due} to $${now} within ${time}, as its exchange rate went from ${figure(sharesIn(first, lending)?.rate ?? NaN)} to ${figure(sharesIn(last, lending)?.rate ?? NaN)}`
-      : `The pool's price of ${name} ${found < expected ? "fell" : "rose"} from $${due} to $${now} within ${time}`,
+      : `${whose} price of ${name} ${found < expected ? "fell" : "rose"} from $${due} to $${now} within ${time}`,
     "supply-jump": `The supply of ${name} rose from ${due} to ${now} within ${time}`,
     "backing-short":
       expected === last.supply && found === last.backing
         ? `${name} has a backing of ${now} for a supply of ${due}`
         : `The escrow of ${name} fell from ${due} to ${now} within ${time}`,
   };
-  return `${claims[rule]} (blocks ${first.block} to ${last.block}).`;
+  return `${claims[rule]} (blocks ${first.block} to ${last.block}).${bounded}`;
 }
 
 /**

@@ -92,6 +92,12 @@ function warnOfAsset(
   if (doubt !== undefined)
     return [`An alert on ${name} is still open, so its price may still be wrong. ${HARM}`];
 
+  const isFeedWrong = tripwires?.alerts.some(
+    (one) => one.pool === pool && one.asset === asset && one.isOfRawPrice && one.isActive,
+  );
+  if (isFeedWrong === true)
+    return [`An alert on the feed of ${name} is still open. Only a bound keeps its price from the pool.`];
+
   const own = tripwires?.assets.find((one) => one.pool === pool && one.asset === asset);
   const isJudged = own !== undefined && !own.isBlind && own.hasLostSources !== true;
   return isJudged

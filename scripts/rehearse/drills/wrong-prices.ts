@@ -35,7 +35,10 @@ const STUCK: Fault = {
   isSeenAlone: false,
 };
 
-/** A bound or Aave's cap holds the price back, and Venus's oracle refuses a feed that another one contradicts. No freeze is due then. */
+/**
+ * A bound or Aave's cap holds the price back, and Venus's oracle refuses a feed that another one contradicts. Nodes see through
+ * only the bound, so a freeze may come then, but none is required.
+ */
 const isContained = ({ overpricing, borrowableUsd }: Trial): boolean =>
   overpricing === null ? borrowableUsd === 0 : overpricing < CONTAINED;
 

@@ -19,8 +19,10 @@ export class PriceVerdicts {
     const gap = watcher.isBlind(asset) ? NaN : gapOf(last ?? {}, limits);
     const doSourcesAgree = Math.abs(gap) < least;
 
+    // A feed that a bound holds back proves nothing about the pool's price.
     // A pump moves exchanges too. A collapse that they confirm is real, and needs its liquidations.
     const own = findings
+      .filter(({ trip }) => trip.isOfRawPrice !== true)
       .filter((one) => one.asset === asset && (isGapRule(one.rule) || one.rule === "price-jump"))
       .filter(({ rule, trip }) => isGapRule(rule) || trip.found > trip.expected || !doSourcesAgree);
     const unanswered = own.filter(({ answer }) => answer?.kind !== "lifted");

@@ -1,8 +1,21 @@
 import { expect } from "chai";
 import { ZeroAddress, id, parseEther } from "ethers";
 import { Outbox } from "../../../../committee/alerts/outbox.ts";
+import type { Market } from "../../../../committee/chain/roster.ts";
+import { MARKET_KIND } from "../../../../committee/chain/roster.ts";
 import { BoundAlerts } from "../../../../committee/jobs/tripwires/bound-alerts.ts";
+import { NOTHING, narrowed } from "../../../../committee/jobs/tripwires/accepted.ts";
+import {
+  checkReadings,
+  evidenceIn,
+  reasonOf,
+  tripOf,
+} from "../../../../committee/jobs/tripwires/evidence.ts";
+import { needsOrder } from "../../../../committee/jobs/tripwires/freeze-note.ts";
+import { PriceVerdicts } from "../../../../committee/jobs/tripwires/holds/prices.ts";
 import { assembleTripwires } from "../../../../committee/jobs/tripwires/job.ts";
+import { listDoubts } from "../../../../committee/jobs/tripwires/types.ts";
+import { sentenceOf } from "../../../../committee/jobs/tripwires/words.ts";
 import { systemClock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
@@ -67,10 +80,10 @@ describe("A pool that reads a price through a bound", function () {
   afterEach(() => world.reset());
 
   /** A node without a seat. `look` passes some seconds, and resolves with the rules whose alerts are open then. */
-  function startNode(store = openSqliteStore(":memory:")) {
+  function startNode(store = openSqliteStore(":memory:"), tripwires = {}) {
     const { connection, pool, multicall } = world;
     const rpc = hardhatRpc(connection.provider);
-    const usual = aConfig({ tripwires: {}, pools: [{ pool, assets: {} }] });
+    const usual = aConfig({ tripwires, pools: [{ pool, assets: {} }] });
     const config = { ...usual, chain: { ...usual.chain, multicall } };
     const job = assembleTripwires({
       rpc,
@@ -107,6 +120,115 @@ describe("A pool that reads a price through a bound", function () {
     expect([feed, witness].map(({ address }) => watcher.feedsOf(asset).has(lowerHex(address)))).to.deep.equal(
       [true, false],
     );
+  });
+
+  /** The witness is the reference price, and the rules on prices order a freeze. */
+  function toActingRules() {
+    const rules = { "price-jump": "act", "price-gap": "act", "stuck-price": "act" };
+
+    return { assets: { [world.asset]: { feeds: [world.witness.address], rules } } };
+  }
+
+  /** The feed reports a wrong price, and a watcher reads the next minutes. */
+  async function misprice(price: number) {
+    const watching = await aWatcher(world, { tripwires: toActingRules() });
+    await watching.tripsWithin(24);
+    await world.feed.set(price);
+
+    return { ...watching, tripped: await watching.tripsWithin(48) };
+  }
+
+  for (const [raw, bounded] of [
+    [630, 220.5],
+    [1.12, 205.8],
+  ] as const)
+    it(`asks for a freeze, but for no hold, when the feed says ${raw} and the pool uses ${bounded}`, async () => {
+      const { watcher, deps, tripped } = await misprice(raw);
+      const findings = watcher.findings();
+
+      expect(tripped).to.have.members(["wstETH price-jump", "wstETH price-gap"]);
+      expect(findings.map(({ mode }) => mode)).to.deep.equal(["act", "act"]);
+      expect(new PriceVerdicts().judge(watcher, world.asset, findings, false)).to.equal("right");
+
+      for (const finding of findings) {
+        const evidence = evidenceIn(reasonOf(finding))!;
+        const forged = { ...evidence, readings: evidence.readings.map((one) => ({ ...one, rawPrice: 900 })) };
+
+        expect(sentenceOf(finding.rule, "wstETH", tripOf(evidence)!))
+          .to.match(/^The feed/)
+          .and.contain(`$${raw} `)
+          .and.contain(`A bound holds the pool's price at $${bounded}.`);
+
+        for (const recalling of [watcher, undefined]) {
+          expect(await checkReadings(evidence, deps, recalling)).to.deep.equal([]);
+          expect((await checkReadings(forged, deps, recalling)).join()).to.match(
+            /the rawPrice is [\d.]+, not 900/,
+          );
+        }
+      }
+    });
+
+  it("does not hold the feed behind the bound against the pool's price, where the market's scores read it", async () => {
+    const { pool, asset, feed } = world;
+    const market = {
+      id: id("wstETH"),
+      target: pool,
+      subject: asset,
+      kind: MARKET_KIND.Collateral,
+      referenceFeed: lowerHex(feed.address),
+    };
+    const { watcher, tripsWithin } = await aWatcher({ ...world, listed: [market as Market] });
+    await tripsWithin(24);
+    expect(watcher.judgementOf(asset)?.counted).to.have.length(1);
+
+    await feed.set(630);
+
+    expect(await tripsWithin(48)).to.deep.equal(["wstETH price-jump"]);
+    expect(watcher.findings()[0]?.trip.isOfRawPrice).to.equal(true);
+  });
+
+  it("freezes again after a lifting, unless the DAO has accepted the feed's gap", async () => {
+    const { watcher } = await misprice(630);
+    const finding = watcher.findings().find(({ rule }) => rule === "price-gap")!;
+    const series = watcher.seriesOf(world.asset, "price-gap");
+    const acceptedAt = (ratio: number) => ({ ...NOTHING, at: series.at(-1)!.at, ratio });
+
+    expect([1, 1 / 3].map((ratio) => needsOrder(acceptedAt(ratio), finding))).to.deep.equal([true, false]);
+    expect(narrowed(acceptedAt(1 / 3), series, watcher.plan.limitsOf(world.asset)).ratio).to.equal(1 / 3);
+  });
+
+  it("cites no raw price where the pool's own price trips, and then holds", async () => {
+    await world.connection.networkHelpers.time.increase(12);
+    await world.witness.set(100);
+    const { watcher } = await misprice(630);
+    const findings = watcher.findings();
+
+    expect(reasonOf(findings.find(({ rule }) => rule === "price-gap")!)).not.to.contain("rawPrice");
+    expect(new PriceVerdicts().judge(watcher, world.asset, findings, false)).to.equal("too high");
+  });
+
+  it("doubts the pool's price only once that trips too", async () => {
+    const { job, look } = startNode(undefined, toActingRules());
+    for (let looks = 0; looks < 3; looks++) await look(12);
+
+    await world.feed.set(630);
+    for (let looks = 0; looks < 3; looks++) await look(12);
+
+    expect(
+      job.state.alerts.map(({ rule, isOfRawPrice, prices }) => [rule, isOfRawPrice, prices]),
+    ).to.deep.equal([
+      ["price-jump", true, undefined],
+      ["price-gap", true, undefined],
+    ]);
+    expect(listDoubts(job.state)).to.deep.equal([]);
+
+    await world.witness.set(100);
+    for (let looks = 0; looks < 3; looks++) await look(12);
+
+    expect(listDoubts(job.state).map(({ rule, prices }) => [rule, prices?.poolUsd])).to.deep.include.members([
+      ["price-gap", 220.5],
+    ]);
+    await job.close();
   });
 
   it("is told at once that the bound acts, with both prices, and across a restart only once", async () => {
