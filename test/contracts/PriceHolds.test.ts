@@ -182,6 +182,15 @@ describe("AaveV3HoldingAdapter", function () {
     expect(await readGraceLeft("WETH")).to.be.above(3_500);
   });
 
+  it("L5 shows no rung for its own pause, and leaves a pause that members have ordered meanwhile", async () => {
+    await submit();
+    expect([await isPaused(), await guarded.readRung()]).to.deep.equal([true, RUNG.none]);
+
+    await guarded.order(RUNG.pause);
+    await submit({ action: ACTION.end });
+    expect([await isPaused(), await guarded.readRung()]).to.deep.equal([true, RUNG.pause]);
+  });
+
   it("gives a grace period after a pause only where somebody could not repay", async () => {
     const { connection, pool } = guarded;
     await submit();

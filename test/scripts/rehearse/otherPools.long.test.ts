@@ -14,8 +14,8 @@ describe("A rehearsal with drafted parameters, on a source that cannot list a ca
   const place = aWorkplace();
   let server: Awaited<ReturnType<typeof aNarrowEndpoint>>;
 
-  const rehearse = (pool: string) =>
-    place.rehearse(["--fork", server.url, "--pool", pool], "rungs", "roles", "values");
+  const rehearse = (pool: string, ...drills: string[]) =>
+    place.rehearse(["--fork", server.url, "--pool", pool], ...drills, "rungs", "roles", "values");
 
   before(async () => {
     server = await aNarrowEndpoint(connection);
@@ -33,10 +33,10 @@ describe("A rehearsal with drafted parameters, on a source that cannot list a ca
     await market.borrow(await ethers.provider.getSigner(5), { weth: 100n, owed: 10_000n });
     await passWeeks(connection, { WETH: market.weth.feed, WBTC: market.wbtc.feed, USDC: market.base.feed });
 
-    const { passed, failures } = await rehearse(market.address);
+    const { passed, failures } = await rehearse(market.address, "holds");
 
     expect(failures).to.deep.equal([]);
-    expect(passed).to.deep.equal(["rungs", "roles", "values"]);
+    expect(passed).to.deep.equal(["holds", "rungs", "roles", "values"]);
 
     const [draft] = globSync("pool-*.json", { cwd: place.folder });
     const { steward } = JSON.parse(place.read(draft!)) as { steward: Record<string, { bands: unknown[] }> };

@@ -9,7 +9,7 @@ export type Verdict = "too high" | "too low" | "right" | "unknown";
 /** Of one pool. */
 export class PriceVerdicts {
   /** By asset, the price from which it has jumped. The rule trips for an hour only, and a blind asset shows no gap. */
-  readonly #jumpedFrom = new Map<Hex, number>();
+  readonly #jumps = new Map<Hex, { readonly from: number; isOver: boolean }>();
 
   /** @param isGapOpen whether a gap has tripped, and no source as good has seen it close */
   judge(watcher: Watcher, asset: Hex, findings: readonly Answered[], isGapOpen: boolean): Verdict {
@@ -31,21 +31,23 @@ export class PriceVerdicts {
 
     if (proof !== undefined) {
       const { found, expected, market } = proof.trip;
-      if (proof.rule === "price-jump" && market === undefined) this.#jumpedFrom.set(asset, expected);
+      if (proof.rule === "price-jump" && market === undefined)
+        this.#jumps.set(asset, { from: expected, isOver: false });
 
       return found > expected ? "too high" : "too low";
     }
     if (unanswered.length > 0) return "unknown";
 
-    const from = this.#jumpedFrom.get(asset) ?? NaN;
+    const jump = this.#jumps.get(asset);
+    const from = jump?.from ?? NaN;
     const { price = NaN } = last ?? {};
     const isBack = Math.abs(price - from) / Math.max(price, from) < least;
 
     if (own.length > 0 || ((doSourcesAgree || isBack) && !isGapOpen)) {
-      this.#jumpedFrom.delete(asset);
+      if (jump) jump.isOver = true;
       return "right";
     }
-    if (!Number.isNaN(gap) || Number.isNaN(price - from) || isBack) return "unknown";
+    if (!Number.isNaN(gap) || Number.isNaN(price - from) || isBack || jump?.isOver) return "unknown";
 
     return price > from ? "too high" : "too low";
   }

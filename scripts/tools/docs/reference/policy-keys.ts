@@ -168,6 +168,8 @@ const GUARDIAN: Keys = {
     bounds: "5 minutes to 1 day",
   },
   lent: "On Aave, the reserves whose borrowing the rungs `borrowOff` and `ltvZero` also stop. The examples for public networks list only USDC, so add your other stablecoins.",
+  "holds.hoursPerWeek":
+    "On Aave, Compound v3 and Venus, how long [holds](../holds.md) may stop the pool in any seven days. Without `holds`, a wrong price only gets a freeze.",
 };
 
 const CAPS: Keys = {
