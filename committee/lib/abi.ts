@@ -144,15 +144,17 @@ export const holdsAbi = new Abi([
   "event HoldEnded(bytes32 indexed marketId, address asset)",
   "event HoldOrdered(bytes32 indexed marketId, address asset, bool isTooLow, uint40 until, uint256 memberBitmap)",
   "event SwitchesHeld(uint256[] held)",
+  "function debtOf(address asset) view returns (uint256)",
   "function endHolds()",
   "function heldMarkets() view returns (bytes32[])",
   "function heldSwitches() view returns (uint256[])",
   "function holdBudget() view returns (uint256)",
-  "function holdOf(bytes32 marketId) view returns ((address asset, bool isTooLow, uint40 until, uint64 nonce))",
+  "function holdOf(bytes32 marketId) view returns ((address asset, bool isTooLow, bool isOwed, uint40 until, uint64 nonce))",
+  "function isInForce(bytes32 marketId) view returns (bool)",
   "function nextHoldUntil() view returns (uint256)",
   "function subjects() view returns (address[])",
-  "function submitHold((bytes32 marketId, uint8 action, uint64 nonce, uint64 validUntil, bytes32 committeeDigest, uint256[] kept) order, (uint8 member, bytes32 r, bytes32 vs)[] signatures)",
-  "function wouldStop(address asset, bool isTooLow) view returns (bool)",
+  "function submitHold((bytes32 marketId, uint8 action, bool isOwed, uint64 nonce, uint64 validUntil, bytes32 committeeDigest, uint256[] kept) order, (uint8 member, bytes32 r, bytes32 vs)[] signatures)",
+  "function wouldStop(bool isTooLow, bool isOwed) view returns (bool)",
 ]);
 
 export const pauseAdapterAbi = new Abi([

@@ -2,7 +2,6 @@
 pragma solidity 0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
-import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {IAaveHoldingConfigurator, IAaveHoldingPool} from "../interfaces/aave/IAaveHolding.sol";
 import {IAavePoolAddressesProvider} from "../interfaces/aave/IAavePoolAddressesProvider.sol";
@@ -17,19 +16,22 @@ import {AaveV3PauseAdapter} from "./AaveV3PauseAdapter.sol";
 /// - A price that is too high pauses the reserve, because nothing else stops its withdrawals.
 /// - A price that is too low gives every reserve a grace period, which stops liquidations and leaves repaying open. Every
 ///   reserve needs it, or a borrower would lose the other collateral.
-/// - If anybody owes the asset, a price that is too high takes that grace period too, because it inflates debts. One that is
+/// - If the asset is owed, a price that is too high takes that grace period too, because it inflates debts. One that is
 ///   too low then pauses every reserve, because those borrowers could take out collateral that only seems spare.
 /// A pause also stops repaying. So once a reserve that is owed opens again, nobody can be liquidated for 15 minutes.
 contract AaveV3HoldingAdapter is AaveV3PauseAdapter, PriceHolds {
     using AaveReserve for uint256;
 
     uint256 private constant GRACE = 15 minutes;
+    uint256 private constant MOST_RESERVES = 128;
 
-    /// @dev The end of the grace period that this adapter gave last.
-    uint40 private _graceUntil;
-    /// @dev Another admin's grace period may last this long beneath the adapter's.
-    uint40 private _othersGraceUntil;
-    /// @dev Of all liquidation thresholds, when the adapter gave its grace period.
+    /// @dev By reserve id, the end of its grace period as the adapter last left it.
+    uint40[MOST_RESERVES] private _leftUntil;
+    /// @dev By reserve id, the end of another admin's grace period, which may lie beneath the adapter's.
+    uint40[MOST_RESERVES] private _othersUntil;
+    /// @dev The end of the grace period after the last pause.
+    uint40 private _repayingUntil;
+    /// @dev Of all liquidation thresholds, when the adapter last acted.
     bytes32 private _thresholdsHash;
 
     constructor(
@@ -58,8 +60,14 @@ contract AaveV3HoldingAdapter is AaveV3PauseAdapter, PriceHolds {
         for (uint16 id = 0; id < all.length; ++id) all[id] = pool.getReserveAddressById(id);
     }
 
-    function wouldStop(address, bool) public pure override returns (bool) {
+    function wouldStop(bool, bool) public pure override returns (bool) {
         return true;
+    }
+
+    function debtOf(address asset) public view returns (uint256) {
+        address debt = _pool().getReserveVariableDebtToken(asset);
+
+        return debt == address(0) ? 0 : IERC20(debt).totalSupply();
     }
 
     function _write(uint256, address[] memory all, uint256 bits, bool isSet) internal override {
@@ -69,24 +77,42 @@ contract AaveV3HoldingAdapter is AaveV3PauseAdapter, PriceHolds {
         }
     }
 
-    /// @dev Moves the end of the adapter's grace period to where the holds need it.
+    /// @dev Each open reserve's grace period ends with the latest of the holds that need one, the time after a pause, and
+    /// another admin's grace period.
     function _afterWrite(address[] memory all, uint256 opened, bool mayStop) internal override {
-        uint256 until = 0;
-        for (uint256 id = 0; opened >> id != 0 && until == 0; ++id) {
-            if ((opened >> id) & 1 != 0 && _isOwed(all[id])) until = block.timestamp + GRACE;
-        }
-        bool mayExtend = mayStop || until != 0;
+        for (uint256 id = 0; opened >> id != 0; ++id) {
+            if ((opened >> id) & 1 == 0 || debtOf(all[id]) == 0) continue;
 
+            // Safe cast: seconds fit 40 bits.
+            _repayingUntil = uint40(block.timestamp + GRACE);
+            mayStop = true;
+            break;
+        }
+
+        uint40 until = _repayingUntil;
         Hold[] memory holds = _listHolds();
         for (uint256 i = 0; i < holds.length; ++i) {
-            if (holds[i].isTooLow || _isOwed(holds[i].asset)) until = Math.max(until, holds[i].until);
+            if (_needsGrace(holds[i]) && holds[i].until > until) until = holds[i].until;
         }
-        // Safe cast: seconds fit 40 bits.
-        if (until != 0 || _graceUntil >= block.timestamp) _moveGrace(all, uint40(until), mayExtend);
+
+        _noteOthersGrace(all);
+        for (uint256 id = 0; id < all.length; ++id) {
+            // Giving a grace period would unpause the reserve.
+            if (_isOpen(all[id])) _moveGrace(id, all[id], until, mayStop || (opened >> id) & 1 != 0);
+        }
+    }
+
+    function _isRestInForce(Hold memory hold, address[] memory all) internal view override returns (bool) {
+        if (!_needsGrace(hold)) return true;
+
+        for (uint256 id = 0; id < all.length; ++id) {
+            if (_isOpen(all[id]) && _pool().getLiquidationGracePeriod(all[id]) < hold.until) return false;
+        }
+        return true;
     }
 
     function _listNeeded(Hold memory hold, address[] memory all) internal view override returns (uint256[] memory) {
-        bool isOfAll = hold.isTooLow && _isOwed(hold.asset);
+        bool isOfAll = hold.isTooLow && hold.isOwed;
         uint256 bits = 0;
         IAaveHoldingPool pool = _pool();
         for (uint256 id = 0; id < all.length; ++id) {
@@ -104,53 +130,45 @@ contract AaveV3HoldingAdapter is AaveV3PauseAdapter, PriceHolds {
         }
     }
 
-    /// @dev It shortens only its own grace period, and never to before another admin's.
-    function _moveGrace(address[] memory all, uint40 until, bool mayExtend) private {
-        IAaveHoldingPool pool = _pool();
-        uint40 own = _graceUntil;
-        uint40 others = _noteOthersGrace(all, own);
-        uint40 shortened = uint40(Math.min(own, Math.max(until, others)));
-        uint40 next = until > own ? (mayExtend ? until : own) : shortened;
-        _graceUntil = next;
-
-        for (uint256 id = 0; id < all.length; ++id) {
-            uint256 configuration = pool.getConfiguration(all[id]);
-            // Giving a grace period would unpause the reserve.
-            if (!configuration.isActive() || configuration.isPaused()) continue;
-
-            uint40 present = pool.getLiquidationGracePeriod(all[id]);
-            if (present == own && next < own) _setGrace(all[id], next);
-            else if (mayExtend && present < until) _setGrace(all[id], next);
-        }
-    }
-
     /// @dev A steward that lowers a threshold gives no grace period where a longer one runs (H7). So the adapter's then stays.
-    function _noteOthersGrace(address[] memory all, uint40 own) private returns (uint40 others) {
+    function _noteOthersGrace(address[] memory all) private {
         IAaveHoldingPool pool = _pool();
-        others = _othersGraceUntil;
         bytes32 thresholdsHash = 0;
         for (uint256 id = 0; id < all.length; ++id) {
-            uint256 configuration = pool.getConfiguration(all[id]);
-            thresholdsHash = keccak256(abi.encode(thresholdsHash, configuration.liquidationThresholdBps()));
-
-            uint40 present = pool.getLiquidationGracePeriod(all[id]);
-            if (present != own && present > others && !configuration.isPaused()) others = present;
+            thresholdsHash = keccak256(
+                abi.encode(thresholdsHash, pool.getConfiguration(all[id]).liquidationThresholdBps())
+            );
         }
-        if (thresholdsHash != _thresholdsHash && own > others) others = own;
+        bool isThresholdNew = thresholdsHash != _thresholdsHash;
+        _thresholdsHash = thresholdsHash;
 
-        (_othersGraceUntil, _thresholdsHash) = (others, thresholdsHash);
+        for (uint256 id = 0; id < all.length; ++id) {
+            uint40 present = pool.getLiquidationGracePeriod(all[id]);
+            if (isThresholdNew || present != _leftUntil[id]) (_othersUntil[id], _leftUntil[id]) = (present, present);
+        }
     }
 
-    function _setGrace(address asset, uint40 until) private {
-        if (until <= block.timestamp) return _configurator().disableLiquidationGracePeriod(asset);
+    function _moveGrace(uint256 id, address asset, uint40 needed, bool mayExtend) private {
+        uint40 present = _leftUntil[id];
+        uint40 until = needed > _othersUntil[id] ? needed : _othersUntil[id];
+        bool isExtended = mayExtend && until > present && until > block.timestamp;
+        bool isShortened = until < present && present >= block.timestamp;
+        if (!isExtended && !isShortened) return;
 
-        _configurator().setReservePause({asset: asset, paused: false, gracePeriod: until - uint40(block.timestamp)});
+        if (until <= block.timestamp) _configurator().disableLiquidationGracePeriod(asset);
+        else
+            _configurator().setReservePause({
+                asset: asset,
+                paused: false,
+                gracePeriod: until - uint40(block.timestamp)
+            });
+        _leftUntil[id] = until <= block.timestamp ? 0 : until;
     }
 
-    function _isOwed(address asset) private view returns (bool) {
-        address debt = _pool().getReserveVariableDebtToken(asset);
+    function _isOpen(address asset) private view returns (bool) {
+        uint256 configuration = _pool().getConfiguration(asset);
 
-        return debt != address(0) && IERC20(debt).totalSupply() != 0;
+        return configuration.isActive() && !configuration.isPaused();
     }
 
     function _bitOf(address asset) private view returns (uint256) {
@@ -165,6 +183,10 @@ contract AaveV3HoldingAdapter is AaveV3PauseAdapter, PriceHolds {
 
     function _configurator() private view returns (IAaveHoldingConfigurator) {
         return IAaveHoldingConfigurator(provider.getPoolConfigurator());
+    }
+
+    function _needsGrace(Hold memory hold) private pure returns (bool) {
+        return hold.isTooLow || hold.isOwed;
     }
 
     function _toWords(uint256 bits) private pure returns (uint256[] memory words) {

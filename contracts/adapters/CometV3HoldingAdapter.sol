@@ -25,6 +25,11 @@ contract CometV3HoldingAdapter is CometV3PauseAdapter, PriceHolds {
         uint8 hoursPerWeek
     ) CometV3PauseAdapter(newComet, newGuardian, newMultisig) PriceHolds(newGuardian, hoursPerWeek, KINDS, 0) {}
 
+    /// @dev Comet lends no collateral.
+    function debtOf(address) external pure returns (uint256) {
+        return 0;
+    }
+
     function rungOf(address target, address asset) public view override returns (Rung rung) {
         rung = super.rungOf(target, asset);
         if (rung == Rung.Pause && _held[ABSORB] | _held[BUY] != 0) return Rung.Freeze;
@@ -35,7 +40,7 @@ contract CometV3HoldingAdapter is CometV3PauseAdapter, PriceHolds {
         all[0] = address(comet);
     }
 
-    function wouldStop(address, bool) public pure override returns (bool) {
+    function wouldStop(bool, bool) public pure override returns (bool) {
         return true;
     }
 

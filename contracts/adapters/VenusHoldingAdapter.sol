@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Arrays} from "@openzeppelin/contracts/utils/Arrays.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Rung} from "../interfaces/IPauseAdapter.sol";
 import {ICToken} from "../interfaces/compound-v2/ICToken.sol";
 import {
@@ -20,7 +21,7 @@ import {VenusPauseAdapter} from "./VenusPauseAdapter.sol";
 ///
 /// The holds on Venus. The freeze stops withdrawals against an overpriced collateral, and repaying stays open.
 /// - A price that is too low stops liquidations in every market, or a borrower would lose the other collateral.
-/// - If anybody owes the asset, a price that is too high does the same, because it inflates debts. One that is too low then also
+/// - If the asset is owed, a price that is too high does the same, because it inflates debts. One that is too low then also
 ///   stops borrowing, minting VAI and every way of taking collateral out, because collateral of those borrowers seems spare.
 contract VenusHoldingAdapter is VenusPauseAdapter, PriceHolds {
     uint256 private constant VAI = uint256(VenusAction.Mint);
@@ -36,6 +37,14 @@ contract VenusHoldingAdapter is VenusPauseAdapter, PriceHolds {
         address newGuardian,
         uint8 hoursPerWeek
     ) VenusPauseAdapter(newComptroller, newIsCorePool, newGuardian) PriceHolds(newGuardian, hoursPerWeek, KINDS, 0) {}
+
+    function debtOf(address asset) external view returns (uint256 sum) {
+        (, address[] memory own) = CompoundV2Market.list(address(comptroller), address(comptroller), asset);
+        for (uint256 i = 0; i < own.length; ++i) {
+            (bool isAnswered, uint256 debt) = CompoundV2Market.tryRead(own[i], ICToken.totalBorrows.selector);
+            sum = Math.saturatingAdd(sum, isAnswered ? debt : type(uint256).max);
+        }
+    }
 
     function rungOf(address target, address asset) public view override returns (Rung rung) {
         rung = super.rungOf(target, asset);
@@ -56,8 +65,8 @@ contract VenusHoldingAdapter is VenusPauseAdapter, PriceHolds {
         return comptroller.getAllMarkets();
     }
 
-    function wouldStop(address asset, bool isTooLow) public view override returns (bool) {
-        return isTooLow || _isOwed(asset);
+    function wouldStop(bool isTooLow, bool isOwed) public pure override returns (bool) {
+        return isTooLow || isOwed;
     }
 
     function _raise(address target, address asset, Rung rung) internal override {
@@ -98,9 +107,8 @@ contract VenusHoldingAdapter is VenusPauseAdapter, PriceHolds {
             if (comptroller.isMarketListed(all[i])) listed |= 1 << i;
         }
 
-        bool isOwed = _isOwed(hold.asset);
-        words = hold.isTooLow && isOwed ? _listAll(listed) : new uint256[](KINDS);
-        if (hold.isTooLow || isOwed) words[SEIZE] = listed;
+        words = hold.isTooLow && hold.isOwed ? _listAll(listed) : new uint256[](KINDS);
+        words[SEIZE] = listed;
     }
 
     /// @dev The comptroller refuses to change a market that it has unlisted.
@@ -121,16 +129,6 @@ contract VenusHoldingAdapter is VenusPauseAdapter, PriceHolds {
 
         VenusAction[4] memory exits = _listExits();
         for (uint256 i = 0; i < exits.length; ++i) words[uint256(exits[i])] = markets;
-    }
-
-    /// @dev A market that does not tell its debt may have some.
-    function _isOwed(address asset) private view returns (bool) {
-        (, address[] memory own) = CompoundV2Market.list(address(comptroller), address(comptroller), asset);
-        for (uint256 i = 0; i < own.length; ++i) {
-            (bool isAnswered, uint256 debt) = CompoundV2Market.tryRead(own[i], ICToken.totalBorrows.selector);
-            if (!isAnswered || debt != 0) return true;
-        }
-        return false;
     }
 
     function _bitsOf(address asset) private view returns (uint256 bits) {

@@ -21,6 +21,8 @@ interface IPriceHolds {
     }
 
     /// @notice What members sign (EIP-712; domain "Breakwater PriceHolds", version "1"; the action is a uint8).
+    /// @param isOwed Whether so much of the asset is owed that the hold must cover those debts too. Members decide that, because
+    /// only they know the right price.
     /// @param nonce From `holdOf`. Each order for the market advances it.
     /// @param validUntil The last second in which the order can be used.
     /// @param committeeDigest The committee's digest when it was signed.
@@ -28,6 +30,7 @@ interface IPriceHolds {
     struct HoldOrder {
         MarketId marketId;
         Action action;
+        bool isOwed;
         uint64 nonce;
         uint64 validUntil;
         bytes32 committeeDigest;
@@ -39,6 +42,7 @@ interface IPriceHolds {
     struct Hold {
         address asset;
         bool isTooLow;
+        bool isOwed;
         uint40 until;
         uint64 nonce;
     }
@@ -101,7 +105,14 @@ interface IPriceHolds {
     function nextHoldUntil() external view returns (uint256);
 
     /// @notice Returns whether a hold would stop anything that a freeze leaves open.
-    function wouldStop(address asset, bool isTooLow) external view returns (bool);
+    function wouldStop(bool isTooLow, bool isOwed) external view returns (bool);
+
+    /// @notice Returns whether the market has a hold, and nobody has opened a switch that it needs.
+    function isInForce(MarketId marketId) external view returns (bool);
+
+    /// @notice Returns what borrowers owe of a collateral, in its smallest units. It is the largest number where the pool does
+    /// not tell.
+    function debtOf(address asset) external view returns (uint256);
 
     /// @notice Returns the seconds that holds may last in any seven days, on all markets together.
     function holdBudget() external view returns (uint256);

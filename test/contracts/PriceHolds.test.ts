@@ -6,6 +6,7 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import { HOURS_PER_WEEK, aSignedHold } from "../fixtures/aHoldOrder.ts";
 import { RUNG, UNUSED_RUNG, aGuardianPolicy } from "../fixtures/deployHooks.ts";
 import { succeeds } from "../protocols/row.ts";
+import { createDice } from "../simulator/dice.ts";
 import { openRow } from "../protocols/suite.ts";
 import type { GuardedPool, WorldOf } from "../protocols/suite.ts";
 
@@ -69,6 +70,7 @@ describe("AaveV3HoldingAdapter", function () {
     for (const change of [
       { action: ACTION.holdTooLow },
       { kept: [1n] },
+      { isOwed: true },
       { marketId: guarded.markets[1]!.id },
     ])
       await expect(holds.submitHold({ ...order, ...change }, signatures)).to.be.revertedWithCustomError(
@@ -160,6 +162,7 @@ describe("AaveV3HoldingAdapter", function () {
 
     await guarded.orderHold(ACTION.end, 1);
     expect([await isPaused(), await isPaused("WETH")]).to.deep.equal([false, false]);
+    expect(await guarded.holds.isInForce(marketId)).to.equal(false);
   });
 
   it("L4 shortens no grace period of another admin", async () => {
@@ -172,6 +175,44 @@ describe("AaveV3HoldingAdapter", function () {
     await submit({ action: ACTION.end });
     expect(await readGraceLeft("USDC")).to.be.above(900);
     expect(await readGraceLeft("DAI")).to.be.above(2 * HOUR_S);
+  });
+
+  it("is not in force once an admin has ended a grace period that it needs", async () => {
+    await submit({ action: ACTION.holdTooLow });
+    expect(await guarded.holds.isInForce(marketId)).to.equal(true);
+
+    await aave.configurator.disableLiquidationGracePeriod(aave.tokens["USDC"]!);
+    expect(await guarded.holds.isInForce(marketId)).to.equal(false);
+  });
+
+  it("L4 leaves exactly the grace period that holds and pauses need, in any order of events", async () => {
+    const { connection, pool, holds, markets } = guarded;
+    const { time } = connection.networkHelpers;
+    const borrower = await connection.ethers.provider.getSigner(10);
+    await pool.collaterals[0].supply(borrower, 100_000);
+    await pool.collaterals[0].borrowItself!(borrower, 1_000);
+    const dice = createDice(1);
+    let repayingUntil = 0;
+
+    for (let step = 0; step < 60; step++) {
+      const wasPaused = await isPaused();
+      const action = dice.pick([ACTION.holdTooHigh, ACTION.holdTooLow, ACTION.end, ACTION.end]);
+      await submit({ marketId: dice.pick(markets).id, action, isOwed: dice.pick([false, false, true]) });
+      const now = await time.latest();
+      if (wasPaused && !(await isPaused())) repayingUntil = now + 900;
+
+      const running = await Promise.all((await holds.heldMarkets()).map((id) => holds.holdOf(id)));
+      const ends = running.flatMap(({ isTooLow, isOwed, until }) =>
+        isTooLow || isOwed ? Number(until) : [],
+      );
+      for (const symbol of ["WBTC", "WETH", "USDC"])
+        if (!(await isPaused(symbol)))
+          expect(await readGraceLeft(symbol), `${symbol} at step ${step}`).to.equal(
+            Math.max(now, repayingUntil, ...ends) - now,
+          );
+
+      await time.increase(dice.pick([1, 60, 500]));
+    }
   });
 
   it("L4 H7 leaves its grace period to run out if a liquidation threshold has changed beneath it", async () => {

@@ -1,7 +1,11 @@
 import { expect } from "chai";
 import { ACTION } from "../../committee/jobs/tripwires/holds/order.ts";
+import { chooseHold } from "../../committee/jobs/tripwires/holds/stake.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
 import { HOURS_PER_WEEK } from "../fixtures/aHoldOrder.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
+import { addressOf } from "../scripts/proposals/aReviewer.ts";
+import { pinHead, plan } from "./owner.ts";
 import { LEAST_USD, exhaust, succeeds } from "./row.ts";
 import { PROMISES, describeRows } from "./suite.ts";
 import type { GuardedPool } from "./suite.ts";
@@ -40,7 +44,7 @@ describeRows("A wrong price under a freeze and a hold", (open, name) => {
     await asset.setPrice(share * asset.usd);
     await order(RUNG.freeze);
 
-    if (stops !== undefined && (await holds.wouldStop(asset.asset, share < 1)))
+    if (stops !== undefined && (await holds.wouldStop(share < 1, (await holds.debtOf(asset.asset)) > 0n)))
       await orderHold(share < 1 ? ACTION.holdTooLow : ACTION.holdTooHigh);
   }
 
@@ -188,6 +192,41 @@ describeRows("A wrong price under a freeze and a hold", (open, name) => {
 
     expect(await pool.readSettings()).to.deep.equal(held);
   });
+
+  it("is ordered by the size of the debt, and not for dust", async () => {
+    const guarded = await open();
+    const { connection, pool, holds } = guarded;
+    const [asset, sound] = pool.collaterals;
+    const account = await connection.ethers.provider.getSigner(11);
+    const market = { adapter: lowerHex(await holds.getAddress()), asset: lowerHex(asset.asset) };
+    const choose = async (cashUsd: number) =>
+      chooseHold(market, true, { cash: cashUsd / asset.usd, higherUsd: asset.usd }, await pinHead(guarded));
+
+    expect([await choose(400), await choose(NaN)]).to.deep.equal([null, { isOwed: false }]);
+    if (cheapDebtUsd === null) return;
+
+    await asset.supply(account, 10_000);
+    await sound.supply(account, 10_000);
+    await asset.borrowItself!(account, 400);
+    expect(await choose(9_600)).to.deep.equal({ isOwed: false });
+    await asset.borrowItself!(account, 200);
+    expect(await choose(9_400)).to.deep.equal({ isOwed: true });
+  });
+
+  if (name === "comet")
+    it("leaves its flags out of a lifting that is written meanwhile", async () => {
+      const guarded = await open();
+      const { connection, pool, holds, readRung } = guarded;
+      const condition = addressOf(await connection.ethers.deployContract("TermsCondition"));
+      await misprice(guarded, TOO_LOW);
+      const { actions } = await plan(guarded, ["unfreeze the pool"], { condition });
+
+      await connection.networkHelpers.time.increase(5 * 24 * HOUR_S);
+      await holds.endHolds();
+      for (const { target, calldata } of actions)
+        await pool.owner.sendTransaction({ to: target, data: calldata });
+      expect(await readRung()).to.equal(RUNG.none);
+    });
 
   it("L5 changes no rung, and leaves each raise as it would be without the hold", async () => {
     for (const rung of (await open()).rungs)

@@ -41,7 +41,9 @@ async function play(guarded: GuardedPool, seed: number): Promise<number> {
 
   for (let step = 0; step < STEPS; step++) {
     const action = dice.pick([ACTION.holdTooHigh, ACTION.holdTooLow, ACTION.holdTooLow, ACTION.end]);
-    await succeeds(orderHold(action, dice.pick([0, 1])));
+    const place = dice.pick([0, 1]);
+    if (await succeeds(orderHold(action, place)))
+      expect(await holds.isInForce(markets[place]!.id), `seed ${seed}`).to.equal(action !== ACTION.end);
     expect([await readRung(0), await readRung(1)], `L5, seed ${seed}`).to.deep.equal([0n, 0n]);
 
     for (let probes = dice.pick([0, 1, 2, 6]); probes > 0; probes--) {

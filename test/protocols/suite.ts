@@ -113,8 +113,10 @@ async function guard(row: Row) {
 
   /** A quorum gives an order about the hold on the first or the second collateral. */
   async function orderHold(action: HoldOrder["action"], place = 0, kept: readonly bigint[] = []) {
+    const isOwed = (await holds.debtOf(pool.collaterals[place]!.asset)) > 0n;
+
     return holds.submitHold(
-      ...(await aSignedHold(signing, holds, { marketId: markets[place]!.id, action, kept })),
+      ...(await aSignedHold(signing, holds, { marketId: markets[place]!.id, action, isOwed, kept })),
     );
   }
 

@@ -11,6 +11,7 @@ import type { Findings } from "./freezer.ts";
 import { Freezes } from "./freezes.ts";
 import { HoldBook } from "./holds/book.ts";
 import { Holder } from "./holds/holder.ts";
+import type { Past } from "./holds/prices.ts";
 import { guardianOf } from "./plans.ts";
 import { RULE_NAMES } from "./rules.ts";
 import { SignatureBook } from "./signatures.ts";
@@ -160,7 +161,12 @@ export class Actor {
     const holder = this.#holders.get(pool) ?? new Holder({ ...this.#deps, ...own });
     this.#holders.set(pool, holder);
 
-    holder.see({ watcher, findings, head, roster, isGapOpen: (asset) => alerts.isGapOpen(pool, asset) });
+    const recall = (asset: Hex): Past => ({
+      isAccepted: (finding) => this.#freezes.isAccepted(finding),
+      isGapOpen: alerts.isGapOpen(pool, asset),
+      jump: this.#freezes.findOpenJump({ watcher, asset }),
+    });
+    holder.see({ watcher, findings, head, roster, recall });
   }
 
   #openFreezer(asset: Hex, guardian: Hex): Freezer {

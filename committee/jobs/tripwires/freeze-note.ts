@@ -29,7 +29,7 @@ export interface Freeze extends Frozen {
 }
 
 /** A trip that ends after an hour, and leaves no gap that the node can measure. */
-interface Jump {
+export interface Jump {
   readonly at: number;
   /** Where only a price has jumped: the price from which it did. */
   readonly fromPrice?: number;

@@ -10,7 +10,7 @@ import type { NoteStore, Notes } from "../../pool/store.ts";
 import { areAlike, narrowed, NOTHING } from "./accepted.ts";
 import { readFreeze, readNamedGaps } from "./lifting.ts";
 import { addLook, addNamed, beginFreeze, isOwed, judgeEnd, needsOrder } from "./freeze-note.ts";
-import type { End, Note, WatchedAsset } from "./freeze-note.ts";
+import type { End, Jump, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
 import { listOrdered, listStanding } from "./ordered.ts";
 import type { Undone } from "./undone.ts";
@@ -74,6 +74,21 @@ export class Freezes {
     if (note.frozen !== null)
       return { kind: "frozen", sentence: `The market is frozen at block ${note.frozen.block.number}.` };
     return needsOrder(note.accepted, finding) ? null : ACCEPTED;
+  }
+
+  /** Whether the DAO has accepted what trips, be the asset frozen or not. */
+  isAccepted(finding: Finding): boolean {
+    const { accepted } = this.#notes.all.get(keyOf(finding.watcher, finding.asset)) ?? NO_NOTE;
+
+    return !needsOrder(accepted, finding);
+  }
+
+  /** The jump of the pool's price for which the asset was frozen, unless the DAO has accepted it. */
+  findOpenJump({ watcher, asset }: WatchedAsset): Jump | undefined {
+    const { frozen, end, accepted } = this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE;
+    const jump = frozen?.jump ?? end?.jump;
+
+    return jump && jump.at > accepted.at && jump.isOfRawPrice !== true ? jump : undefined;
   }
 
   /** The freezes of a pool that were undone at the last `follow`. */

@@ -285,13 +285,17 @@ function readingsBefore<R extends Reading>(series: readonly R[], { evidence }: T
 }
 
 /** The last readings, which must all show the sign; none where there are too few. */
-function held<R>(series: readonly R[], { readings }: Thresholds): readonly R[] {
+export function held<R>(series: readonly R[], { readings }: Thresholds): readonly R[] {
   const count = Math.max(2, readings);
   return series.length < count ? [] : series.slice(-count);
 }
 
 /** The readings that span the last so many seconds; none where the series is shorter. */
-function lasting<R extends Reading>(series: readonly R[], seconds: number, limits: Thresholds): readonly R[] {
+export function lasting<R extends Reading>(
+  series: readonly R[],
+  seconds: number,
+  limits: Thresholds,
+): readonly R[] {
   const since = (series.at(-1)?.at ?? NaN) - seconds;
   const first = Math.min(
     series.findLastIndex(({ at }) => at <= since),

@@ -1,4 +1,6 @@
-import { readViews } from "../../chain/views.ts";
+import type { PinnedReader } from "../../chain/chain-reader.ts";
+import { readOptionalView, readView, readViews } from "../../chain/views.ts";
+import { holdsAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Call, View } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -6,7 +8,10 @@ import type { Controls } from "../controls.ts";
 import { cometAbi, settingsAbi } from "./abi.ts";
 import { FINE_PAUSE_EVENTS, readFinePauses } from "./fine-pauses.ts";
 
-const pauseAbi = new Abi(["function pause(bool, bool, bool, bool, bool)"]);
+const pauseAbi = new Abi([
+  "function pause(bool, bool, bool, bool, bool)",
+  "function pauseGuardian() view returns (address)",
+]);
 
 /** In the order of `pause`. As in `stopOf`, a market without supply is paused, and one without withdrawals is frozen. */
 const FLAGS = ["paused", "transfer-off", "frozen", "liquidation-off"] as const;
@@ -44,6 +49,18 @@ function viewFlags(pool: Hex): readonly View<boolean>[] {
   ];
 }
 
+/** A hold is over before a vote is, so calls that repeat the flags must leave its own out. */
+async function dropHeldFlags(pool: Hex, flags: readonly boolean[], at: PinnedReader): Promise<boolean[]> {
+  if (!PLACES["liquidation-off"].some((place) => flags[place])) return [...flags];
+
+  const guardian = await readView(pauseAbi.at(pool).pauseGuardian(), at);
+  const held = await readOptionalView(holdsAbi.at(guardian).heldSwitches(), at);
+
+  return flags.map(
+    (isSet, place) => isSet && (held?.[PLACES["liquidation-off"].indexOf(place)] ?? 0n) === 0n,
+  );
+}
+
 export const describeUnpausing = (pool: string): string =>
   `pause(false, false, false, false, false) on the market ${pool}`;
 
@@ -76,6 +93,7 @@ export const cometControls: Controls = {
 
   async readSwitches(pool, at) {
     const flags = await readViews(viewFlags(pool), at);
+    const lasting = await dropHeldFlags(pool, flags, at);
 
     const set = FLAGS.filter((_, place) => flags[place]);
     const coarse = set
@@ -89,7 +107,7 @@ export const cometControls: Controls = {
         lifts: [
           writePause(
             pool,
-            flags.map((isSet, place) => isSet && !PLACES[setting].includes(place)),
+            lasting.map((isSet, place) => isSet && !PLACES[setting].includes(place)),
           ),
         ],
       }));
@@ -105,7 +123,7 @@ export const cometControls: Controls = {
     const others = lifts.filter((call) => !pauses.includes(call));
 
     const views = viewFlags(pauses[0].target);
-    const now = await readViews(views, at);
+    const now = await dropHeldFlags(pauses[0].target, await readViews(views, at), at);
     const repeated = views.flatMap((question, place) => {
       const isSet = now[place] === true;
 

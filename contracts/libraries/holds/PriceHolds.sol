@@ -36,14 +36,14 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
     uint256 private constant HOLD_SECONDS = 1 hours;
     bytes32 private constant DISABLER_ROLE = keccak256("DISABLER_ROLE");
     bytes32 private constant TYPE_HASH = keccak256(
-        "HoldOrder(bytes32 marketId,uint8 action,uint64 nonce,uint64 validUntil,bytes32 committeeDigest,uint256[] kept)"
+        "HoldOrder(bytes32 marketId,uint8 action,bool isOwed,uint64 nonce,uint64 validUntil,bytes32 committeeDigest,uint256[] kept)"
     );
 
     /// @inheritdoc IPriceHolds
     uint256 public immutable holdBudget;
-    IPauseGuardian private immutable GUARDIAN;
+    IPauseGuardian private immutable _guardian;
     /// @dev How long liquidations may stay off after a hold.
-    uint256 private immutable GRACE_SECONDS;
+    uint256 private immutable _graceSeconds;
 
     /// @dev One word for each kind of switch.
     uint256[] internal _held;
@@ -54,7 +54,7 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
     uint256 private _paidUntil;
 
     constructor(
-        address guardian,
+        address newGuardian,
         uint8 hoursPerWeek,
         uint256 kinds,
         uint256 graceSeconds
@@ -62,15 +62,15 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
         if (hoursPerWeek < 2 || hoursPerWeek > 24) revert BudgetOutOfRange(hoursPerWeek);
 
         holdBudget = uint256(hoursPerWeek) * 1 hours;
-        GUARDIAN = IPauseGuardian(guardian);
-        GRACE_SECONDS = graceSeconds;
+        _guardian = IPauseGuardian(newGuardian);
+        _graceSeconds = graceSeconds;
         _held = new uint256[](kinds);
     }
 
     /// @inheritdoc IPriceHolds
     function submitHold(HoldOrder calldata order, IPauseGuardian.MemberSignature[] calldata signatures) external {
         // Check:
-        IPauseGuardian.Policy memory policy = GUARDIAN.policyOf(order.marketId);
+        IPauseGuardian.Policy memory policy = _guardian.policyOf(order.marketId);
         Rung needed = order.action == Action.Keep ? Rung.Pause : Rung.Freeze;
         if (!_hasAuthority(order.marketId, policy, needed)) revert NoAuthority(order.marketId, uint8(needed));
         uint256 members = _checkOrder(order, policy.emergency, signatures);
@@ -93,7 +93,7 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
 
     /// @inheritdoc IPriceHolds
     function keepSwitches(uint256[] calldata kept) external {
-        if (!IAccessControl(address(GUARDIAN)).hasRole(DISABLER_ROLE, msg.sender)) revert OnlyDisabler(msg.sender);
+        if (!IAccessControl(address(_guardian)).hasRole(DISABLER_ROLE, msg.sender)) revert OnlyDisabler(msg.sender);
 
         _keep(kept);
     }
@@ -114,14 +114,28 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
     }
 
     /// @inheritdoc IPriceHolds
+    function isInForce(MarketId marketId) external view returns (bool) {
+        Hold memory hold = _holds[marketId];
+        if (hold.until == 0) return false;
+
+        address[] memory all = subjects();
+        uint256[] memory needed = _listNeeded(hold, all);
+        for (uint256 kind = 0; kind < needed.length; ++kind) {
+            if (needed[kind] != 0 && needed[kind] & ~_read(kind, all) != 0) return false;
+        }
+
+        return _isRestInForce(hold, all);
+    }
+
+    /// @inheritdoc IPriceHolds
     function subjects() public view virtual returns (address[] memory);
 
     /// @inheritdoc IPriceHolds
-    function wouldStop(address asset, bool isTooLow) public view virtual returns (bool);
+    function wouldStop(bool isTooLow, bool isOwed) public view virtual returns (bool);
 
     /// @inheritdoc IPriceHolds
     function nextHoldUntil() public view returns (uint256) {
-        uint256 affordable = Math.max(_paidUntil, block.timestamp) + _spent.left(holdBudget, 7 days) - GRACE_SECONDS;
+        uint256 affordable = Math.max(_paidUntil, block.timestamp) + _spent.left(holdBudget, 7 days) - _graceSeconds;
 
         return affordable > block.timestamp ? Math.min(block.timestamp + HOLD_SECONDS, affordable) : 0;
     }
@@ -133,6 +147,7 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
             TYPE_HASH,
             order.marketId,
             order.action,
+            order.isOwed,
             order.nonce,
             order.validUntil,
             order.committeeDigest,
@@ -164,6 +179,11 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
     /// @dev For what a hold does besides its switches. `opened` has the subjects of which a switch was just opened.
     function _afterWrite(address[] memory all, uint256 opened, bool mayStop) internal virtual {}
 
+    /// @dev Whether what `_afterWrite` has done for a hold still stands.
+    function _isRestInForce(Hold memory, address[] memory) internal view virtual returns (bool) {
+        return true;
+    }
+
     /// @dev The switches that a hold needs, among those that can be set.
     function _listNeeded(Hold memory hold, address[] memory all) internal view virtual returns (uint256[] memory);
 
@@ -172,20 +192,20 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
 
     function _begin(HoldOrder calldata order, address asset, uint256 members) private {
         bool isTooLow = order.action == Action.HoldTooLow;
-        if (!wouldStop(asset, isTooLow)) revert NothingToHold(order.marketId);
+        if (!wouldStop(isTooLow, order.isOwed)) revert NothingToHold(order.marketId);
         // Safe cast: seconds fit 40 bits.
         uint40 until = uint40(nextHoldUntil());
         if (until == 0) revert HoldBudgetSpent();
 
         uint256 from = Math.max(_paidUntil, block.timestamp);
-        if (until + GRACE_SECONDS > from) {
-            _spent.add(until + GRACE_SECONDS - from);
-            _paidUntil = until + GRACE_SECONDS;
+        if (until + _graceSeconds > from) {
+            _spent.add(until + _graceSeconds - from);
+            _paidUntil = until + _graceSeconds;
         }
 
         Hold storage hold = _holds[order.marketId];
         if (hold.until == 0) _markets.push(order.marketId);
-        (hold.asset, hold.isTooLow, hold.until) = (asset, isTooLow, until);
+        (hold.asset, hold.isTooLow, hold.isOwed, hold.until) = (asset, isTooLow, order.isOwed, until);
         emit HoldOrdered({
             marketId: order.marketId,
             asset: asset,
@@ -210,7 +230,7 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
         for (uint256 i = _markets.length; i > 0; --i) {
             MarketId marketId = _markets[i - 1];
             bool isRunning = block.timestamp < _holds[marketId].until;
-            if (isRunning && _hasAuthority(marketId, GUARDIAN.policyOf(marketId), Rung.Freeze)) continue;
+            if (isRunning && _hasAuthority(marketId, _guardian.policyOf(marketId), Rung.Freeze)) continue;
 
             _end(marketId);
             hasEnded = true;
@@ -221,8 +241,9 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
     function _writeSwitches(bool mayStop) private {
         address[] memory all = subjects();
         uint256[] memory needed = new uint256[](_held.length);
-        for (uint256 i = 0; i < _markets.length; ++i) {
-            uint256[] memory own = _listNeeded(_holds[_markets[i]], all);
+        Hold[] memory holds = _listHolds();
+        for (uint256 i = 0; i < holds.length; ++i) {
+            uint256[] memory own = _listNeeded(holds[i], all);
             for (uint256 kind = 0; kind < own.length; ++kind) needed[kind] |= own[kind];
         }
 
@@ -250,9 +271,9 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
         Rung needed
     ) private view returns (bool isEnabled) {
         if (address(policy.adapter) != address(this) || policy.emergency.ceiling < needed) return false;
-        if (block.timestamp > GUARDIAN.authorityUntil(marketId)) return false;
+        if (block.timestamp > _guardian.authorityUntil(marketId)) return false;
 
-        (isEnabled, , , , ) = GUARDIAN.stateOf(marketId);
+        (isEnabled, , , , ) = _guardian.stateOf(marketId);
     }
 
     function _checkOrder(
@@ -268,7 +289,7 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
 
         return
             EmergencyOrders.checkSigners({
-                committee: ICommitteeHolder(address(GUARDIAN)).committee(),
+                committee: ICommitteeHolder(address(_guardian)).committee(),
                 emergency: emergency,
                 committeeDigest: order.committeeDigest,
                 digest: holdDigest(order),

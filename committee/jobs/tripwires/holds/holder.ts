@@ -9,18 +9,18 @@ import { messageOf } from "../../../lib/errors.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import { Job } from "../../../lib/job.ts";
 import { PROTOCOLS } from "../../../pool/protocols.ts";
-import type { Answered } from "../alerts.ts";
 import { pin } from "../watcher.ts";
-import type { Watcher } from "../watcher.ts";
-import { tellHoldNews } from "./news.ts";
+import type { Finding, Watcher } from "../watcher.ts";
+import { NO_AUTHORITY, SPENT, describeHold, describeMissing, describeOverlap, tellHoldNews } from "./news.ts";
 import type { HoldNews } from "./news.ts";
 import { ACTION, chooseValidUntil } from "./order.ts";
 import type { HoldOrder } from "./order.ts";
 import { OtherAdmins } from "./other-admins.ts";
 import { PriceVerdicts } from "./prices.ts";
-import type { Verdict } from "./prices.ts";
+import type { Past, Verdict } from "./prices.ts";
 import { HoldSender } from "./sender.ts";
 import type { ExpiredHold, SenderDeps } from "./sender.ts";
+import { chooseHold } from "./stake.ts";
 import { findHoldingMarkets, readAdapter } from "./state.ts";
 import type { AdapterState, HoldingMarket } from "./state.ts";
 
@@ -32,10 +32,10 @@ export interface HolderDeps extends SenderDeps {
 /** What a look at a pool has found. */
 export interface HoldLook {
   readonly watcher: Watcher;
-  readonly findings: readonly Answered[];
+  readonly findings: readonly Finding[];
   readonly head: Block;
   readonly roster: Roster;
-  readonly isGapOpen: (asset: Hex) => boolean;
+  readonly recall: (asset: Hex) => Past;
 }
 
 interface Case extends HoldLook {
@@ -43,7 +43,7 @@ interface Case extends HoldLook {
 }
 
 /** An order that is due, and what it was read from. */
-interface Due extends Pick<HoldOrder, "marketId" | "action" | "kept"> {
+interface Due extends Pick<HoldOrder, "marketId" | "action">, Partial<Pick<HoldOrder, "isOwed" | "kept">> {
   readonly asset: Hex;
   readonly adapter: Hex;
 }
@@ -87,9 +87,9 @@ export class Holder {
 
   /** Returns at once. */
   see(look: HoldLook): void {
-    const { watcher, findings, head, isGapOpen } = look;
+    const { watcher, findings, head, recall } = look;
     const verdicts = watcher.survey.assets.map(
-      ({ asset }) => [asset, this.#prices.judge(watcher, asset, findings, isGapOpen(asset))] as const,
+      ({ asset }) => [asset, this.#prices.judge(watcher, asset, findings, recall(asset))] as const,
     );
     const before = this.#case?.verdicts;
     const isNews = verdicts.some(([asset, verdict]) => isWrong(verdict) && !isWrong(before?.get(asset)));
@@ -135,9 +135,7 @@ export class Holder {
       const failure = await this.#sender.order(adapter, order, view, turn);
       const isHold = order.action === ACTION.holdTooHigh || order.action === ACTION.holdTooLow;
 
-      return failure !== null && isHold
-        ? [describeMissing(now, asset, `It could not be sent: ${failure}.`)]
-        : [];
+      return failure !== null && isHold ? [describeMissing(asset, `It could not be sent: ${failure}.`)] : [];
     });
     const all = [...news, ...(await Promise.all(failures)).flat()];
     tellHoldNews(watcher.plan.pool, all, (asset) => nameOf(now, asset), this.#deps);
@@ -183,15 +181,14 @@ export class Holder {
     const isRepeated = repeated?.some((bits) => bits !== 0n) === true;
 
     const due: Due[] = [];
-    const news: HoldNews[] = holds.map((hold) => describeHold(now, hold));
+    const news: HoldNews[] = holds.map(describeHold);
 
     // Nothing may end, or narrow, a hold before another admin's pause is safe from it.
     const keeping = isRepeated
       ? markets.find(({ marketId }) => views.get(marketId)?.ceiling === "pause")
       : undefined;
     if (keeping !== undefined) due.push({ ...keeping, action: ACTION.keep, kept: repeated ?? [] });
-    else if (isRepeated)
-      news.push(...holds.map(({ asset }) => describeOverlap(now, asset, adapter, repeated)));
+    else if (isRepeated) news.push(...holds.map(({ asset }) => describeOverlap(asset, adapter, repeated)));
 
     for (const [asset, own] of Map.groupBy(keeping === undefined ? markets : [], (market) => market.asset)) {
       const open = own.filter(({ marketId }) => views.has(marketId));
@@ -201,15 +198,23 @@ export class Holder {
       const isTooLow = verdict === "too low";
 
       if (market && hold && verdict === "right" && repeated !== null && !isRepeated)
-        due.push({ ...market, action: ACTION.end, kept: [] });
+        due.push({ ...market, action: ACTION.end });
 
-      const until = hold?.isTooLow === isTooLow ? hold.until : 0n;
-      if (!isWrong(verdict) || until > head.timestamp + RENEWAL_SECONDS) continue;
-      if (!(await readView(holdsAbi.at(adapter).wouldStop(asset, isTooLow), at))) continue;
+      if (!isWrong(verdict)) continue;
 
-      if (market === undefined) news.push(describeMissing(now, asset, NO_AUTHORITY));
-      else if (nextUntil < until + LEAST_GAIN_SECONDS) news.push(describeMissing(now, asset, SPENT));
-      else due.push({ ...market, action: isTooLow ? ACTION.holdTooLow : ACTION.holdTooHigh, kept: [] });
+      const { cash = NaN } = now.watcher.seriesOf(asset, "backing-short").at(-1) ?? {};
+      const stake = { cash, higherUsd: this.#prices.higherUsdOf(asset) };
+      const needed = await chooseHold({ adapter, asset }, isTooLow, stake, at);
+      if (needed === null) continue;
+
+      const isOfKind = hold?.isTooLow === isTooLow && (hold.isOwed || !needed.isOwed);
+      const until = isOfKind ? hold.until : 0n;
+      if (hold?.isInForce === true && until > head.timestamp + RENEWAL_SECONDS) continue;
+
+      if (market === undefined) news.push(describeMissing(asset, NO_AUTHORITY));
+      else if (nextUntil <= (hold?.isInForce === true ? until + LEAST_GAIN_SECONDS : head.timestamp))
+        news.push(describeMissing(asset, SPENT));
+      else due.push({ ...market, ...needed, action: isTooLow ? ACTION.holdTooLow : ACTION.holdTooHigh });
     }
 
     const over = holds.find(
@@ -261,37 +266,16 @@ export class Holder {
 }
 
 async function writeOrder(due: Due, view: GuardianView, head: Block, at: PinnedReader) {
-  const { adapter, marketId, action, kept } = due;
+  const { adapter, marketId, action, isOwed = false, kept = [] } = due;
   const { nonce } = await readView(holdsAbi.at(adapter).holdOf(marketId), at);
   const validUntil = chooseValidUntil(head.timestamp, view.validity);
 
   return {
     ...due,
     view,
-    order: { marketId, action, kept, nonce, validUntil, committeeDigest: view.committeeDigest },
+    order: { marketId, action, isOwed, kept, nonce, validUntil, committeeDigest: view.committeeDigest },
   };
 }
 
-const SPENT = "The week's budget for holds is spent.";
-const NO_AUTHORITY = "The guardian is disabled on its market, or its authority has ended.";
-
 const nameOf = ({ watcher }: Case, asset: Hex): string =>
   watcher.survey.assets.find((one) => one.asset === asset)?.name ?? asset;
-
-const describeHold = (now: Case, { asset, isTooLow }: AdapterState["holds"][number]): HoldNews => ({
-  asset,
-  rule: "hold",
-  sentence: `A quorum has found the price of ${nameOf(now, asset)} too ${isTooLow ? "low" : "high"}, and a hold stops what would move money at it. Members renew the hold while the gap stands, until the week's budget is spent. Have the price corrected before then, or order a pause.`,
-});
-
-const describeMissing = (now: Case, asset: Hex, why: string): HoldNews => ({
-  asset,
-  rule: "hold-missing",
-  sentence: `The price of ${nameOf(now, asset)} is wrong, and its hold cannot begin or be renewed. ${why} Order a pause, or money will move at that price.`,
-});
-
-const describeOverlap = (now: Case, asset: Hex, adapter: Hex, repeated: readonly bigint[]): HoldNews => ({
-  asset,
-  rule: "hold-overlap",
-  sentence: `Another admin has paused what the hold on ${nameOf(now, asset)} had stopped, and members may order no pause here. Whoever ends that hold would lift this pause too, unless the brake or the timelock first calls keepSwitches([${repeated.join(", ")}]) on ${adapter}.`,
-});

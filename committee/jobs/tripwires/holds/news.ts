@@ -1,15 +1,48 @@
 import type { Outbox } from "../../../alerts/outbox.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import type { Logger } from "../../../lib/logger.ts";
+import type { AdapterState } from "./state.ts";
 
 export interface HoldNews {
   readonly asset: Hex;
   readonly rule: keyof typeof ENDINGS;
+  /** With # for the asset's name. */
   readonly sentence: string;
 }
 
+export const SPENT = "The week's budget for holds is spent.";
+export const NO_AUTHORITY = "The guardian is disabled on its market, or its authority has ended.";
+
+export function describeHold({ asset, isTooLow, isInForce }: AdapterState["holds"][number]): HoldNews {
+  if (!isInForce)
+    return {
+      asset,
+      rule: "hold-missing",
+      sentence:
+        "Somebody has opened a switch of the hold on #, so money can move at that price. Members set it again while they find the price wrong. To stop that, the brake calls disable on the guardian.",
+    };
+
+  return {
+    asset,
+    rule: "hold",
+    sentence: `A quorum has found the price of # too ${isTooLow ? "low" : "high"}, and a hold stops what would move money at it. Members renew the hold while the gap stands, until the week's budget is spent. Have the price corrected before then, or order a pause.`,
+  };
+}
+
+export const describeMissing = (asset: Hex, why: string): HoldNews => ({
+  asset,
+  rule: "hold-missing",
+  sentence: `The price of # is wrong, and its hold cannot begin or be renewed. ${why} Order a pause, or money will move at that price.`,
+});
+
+export const describeOverlap = (asset: Hex, adapter: Hex, repeated: readonly bigint[]): HoldNews => ({
+  asset,
+  rule: "hold-overlap",
+  sentence: `Another admin has paused what the hold on # had stopped, and members may order no pause here. Whoever ends that hold would lift this pause too, unless the brake or the timelock first calls keepSwitches([${repeated.join(", ")}]) on ${adapter}.`,
+});
+
 const ENDINGS = {
-  hold: "The hold on # has ended. A freeze stays until the DAO lifts it.",
+  hold: "The hold on # is no longer in force. A freeze stays until the DAO lifts it.",
   "hold-missing": "The hold on # is in force, or no longer due.",
   "hold-overlap": "No pause of another admin depends on the hold on # any more. Check that it still stands.",
 };
@@ -27,17 +60,13 @@ export function tellHoldNews(
   const isIn = (list: readonly HoldNews[], { asset, rule }: HoldNews): boolean =>
     list.some((one) => one.asset === asset && one.rule === rule);
 
-  const tell = (event: string, { asset, rule }: HoldNews, text: string): void => {
+  const tell = (event: string, { asset, rule }: HoldNews, sentence: string): void => {
+    const text = sentence.replace("#", () => nameOf(asset));
     log.warn({ event, pool, asset, rule }, text);
     outbox.add(event, { pool, asset, rule }, text);
   };
 
-  for (const one of news) if (!isIn(open, one)) tell("hold.raised", one, one.sentence);
-  for (const one of open)
-    if (!isIn(news, one))
-      tell(
-        "hold.ended",
-        one,
-        ENDINGS[one.rule].replace("#", () => nameOf(one.asset)),
-      );
+  for (const [place, one] of news.entries())
+    if (!isIn([...open, ...news.slice(place + 1)], one)) tell("hold.raised", one, one.sentence);
+  for (const one of open) if (!isIn(news, one)) tell("hold.ended", one, ENDINGS[one.rule]);
 }

@@ -9,6 +9,7 @@ export const ACTION = { end: 0, holdTooHigh: 1, holdTooLow: 2, keep: 3 } as cons
 export interface HoldOrder {
   readonly marketId: Hex;
   readonly action: (typeof ACTION)[keyof typeof ACTION];
+  readonly isOwed: boolean;
   readonly nonce: bigint;
   readonly validUntil: bigint;
   readonly committeeDigest: Hex;
@@ -19,6 +20,7 @@ const TYPES = {
   HoldOrder: [
     { name: "marketId", type: "bytes32" },
     { name: "action", type: "uint8" },
+    { name: "isOwed", type: "bool" },
     { name: "nonce", type: "uint64" },
     { name: "validUntil", type: "uint64" },
     { name: "committeeDigest", type: "bytes32" },

@@ -1,5 +1,5 @@
 import type { PinnedReader } from "../../../chain/chain-reader.ts";
-import { readOptionalViews, readView, readViews } from "../../../chain/views.ts";
+import { readOptionalViews, readViews } from "../../../chain/views.ts";
 import { RUNGS } from "../../../consensus/orders/order.ts";
 import { guardianAbi, holdsAbi } from "../../../lib/abi.ts";
 import type { Hex } from "../../../lib/hex.ts";
@@ -48,9 +48,12 @@ export async function readAdapter(adapter: Hex, at: PinnedReader) {
     at,
   );
   const holds = marketIds.map(async (marketId) => {
-    const { asset, isTooLow, until } = await readView(ask.holdOf(marketId), at);
+    const [{ asset, isTooLow, isOwed, until }, isInForce] = await readViews(
+      [ask.holdOf(marketId), ask.isInForce(marketId)] as const,
+      at,
+    );
 
-    return { marketId, asset, isTooLow, until };
+    return { marketId, asset, isTooLow, isOwed, until, isInForce };
   });
 
   return { adapter, holds: await Promise.all(holds), held, nextUntil, budget };

@@ -79,6 +79,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
+    "PriceHolds._begin": "Zero stands for no hold, and is no time of a block.",
     "PriceBound._bound": "Zero stands for no ceiling, and is no amount.",
     "PriceBound._findBounds": "It compares an enum, and a rate with the zero that stands for none.",
     "PriceBound._requireFit": "It compares an enum.",
@@ -168,6 +169,12 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
+    "AaveV3HoldingAdapter._configurator, AaveV3HoldingAdapter._pool, AaveV3HoldingAdapter._isOpen, AaveV3HoldingAdapter._isRestInForce, AaveV3HoldingAdapter._listNeeded, AaveV3HoldingAdapter._moveGrace, AaveV3HoldingAdapter._noteOthersGrace, AaveV3HoldingAdapter._read, AaveV3HoldingAdapter._write, AaveV3HoldingAdapter.debtOf, AaveV3HoldingAdapter.subjects, CometV3HoldingAdapter._read, CometV3HoldingAdapter._write, VenusHoldingAdapter._listNeeded, VenusHoldingAdapter._minter, VenusHoldingAdapter._read, VenusHoldingAdapter._write":
+      "A hold must set all of its switches or none. Only the pool's admin lists reserves and markets.",
+    "PriceHolds._endExpired, PriceHolds._hasAuthority":
+      "It asks the guardian once for each running hold, which only a quorum orders.",
+    "PauseGuardian._ask, PauseGuardian._rungToward":
+      "Each market of a batch has a call of its own, with bounded gas (G3).",
     "Replaceable.handOver":
       "A takeover must follow every change of a role or none (U3). Only the DAO and the holders of roles lengthen the list.",
     "BreakwaterSuite.list": "It reads the markets of its own oracle, and runs only in tests.",
@@ -211,6 +218,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "Each market of the vault is looked up once, when the adapter is deployed.",
   },
   "reentrancy-benign": {
+    "AaveV3HoldingAdapter.raise": "Only the guardian calls it, and it calls only Aave's configurator.",
     "SuccessorCaps.takeOver, SuccessorDeleverager.takeOver, SuccessorGuardian.takeOver":
       "Is guarded against reentry, and writes only to `Successions` and to its predecessor, which calls back only to grant and revoke roles.",
     "MorphoVaultV2Adapter._close": "Lowering a cap, the vault calls nobody; only the guardian gets here.",
@@ -218,6 +226,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "What the policy's trial did is undone before the policy is stored, and only governance sets one.",
   },
   "reentrancy-events": {
+    "AaveV3HoldingAdapter.raise": "Only the guardian calls it, and it calls only Aave's configurator.",
     "Skips.check": "The call goes to the test runner's cheat codes.",
     "RiskCanceller.cancel": "The DAO's governor queues the proposal first, and all checks follow that call.",
     "Deleverager._switchOff": "The event follows the pool's change; both ways here are `nonReentrant`.",
@@ -237,6 +246,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The event says what the vaults did, so it follows the calls; every entry point is non-reentrant.",
   },
   "unused-return": {
+    "AaveV3HoldingAdapter._bitOf, CometV3HoldingAdapter._read, PriceHolds._hasAuthority, VenusHoldingAdapter.debtOf":
+      "It takes the one value that it needs.",
     "PriceBound.status": "The feed's age is for the pool to judge.",
     "PriceBound.requireSamePrice": "It compares prices, whatever their age.",
     "PriceBound._requireFit": "Only the time shows that an uptime feed answers.",
@@ -338,6 +349,8 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The balances before are what the move is measured against, and must be old; every entry point is non-reentrant, and what the vaults do meanwhile is what is judged.",
   },
   "reentrancy-no-eth": {
+    "PauseGuardian.emergencyRaise, PauseGuardian.raiseOne":
+      "Only the pool shows afterwards which rungs have had their effect. Both run under the guard against reentry, with an adapter that the DAO has named.",
     "GovernorRehearsal.fallback": "It calls its own `touch`, which only emits an event.",
     "TrailingCaps.updateOne":
       "The borrow cap is noted after the supply cap was written; `update` is non-reentrant, and only this contract calls here.",

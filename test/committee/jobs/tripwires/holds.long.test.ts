@@ -1,7 +1,9 @@
 import { expect } from "chai";
 import { ACTION } from "../../../../committee/jobs/tripwires/holds/order.ts";
+import { THRESHOLDS } from "../../../../committee/jobs/tripwires/rules.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import type { IPriceHolds } from "../../../../types/ethers-contracts/index.ts";
+import { addAcceptedGaps } from "../../../fixtures/acceptedGaps.ts";
 import { HOURS_PER_WEEK, aSignedHold } from "../../../fixtures/aHoldOrder.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { RUNG } from "../../../fixtures/deployHooks.ts";
@@ -48,6 +50,7 @@ describe("Nodes with holds, on the real Aave", function () {
     expectSending(async () => {
       await world.deep.quote(4);
       await mine();
+      await mine(nodes, THRESHOLDS.lagSeconds);
     });
 
   it("L6 hold an overpriced asset in the block of its freeze, renew that, and end it when the gap has closed", async () => {
@@ -144,7 +147,34 @@ describe("Nodes with holds, on the real Aave", function () {
     await mine();
     expect(await isPaused()).to.equal(true);
 
-    await expectSending(() => start(FIVE));
+    await start(FIVE);
+    await expectSending(() => mine(nodes, THRESHOLDS.lagSeconds));
     expect(await isPaused()).to.equal(false);
+  });
+
+  it("L6 end the hold of a gap that the DAO has accepted, although the asset stays frozen", async () => {
+    await holdDepeg();
+    const { connection, dao, guardian, aave, link } = world;
+    const gaps = await addAcceptedGaps(connection, dao);
+    const now = await connection.networkHelpers.time.latest();
+
+    await expectSending(async () => {
+      await gaps.acceptGap(guardian, aave.pool, link, 30_00, 100_00, now, GAS);
+      await mine();
+    });
+    expect([await isPaused(), await world.rungOf()]).to.deep.equal([false, RUNG.freeze]);
+  });
+
+  it("tell that an admin has opened the hold's switch, and set it again", async () => {
+    await holdDepeg();
+
+    await expectSending(async () => {
+      await world.aave.configurator
+        .connect(world.dao)
+        ["setReservePause(address,bool)"](world.link, false, GAS);
+      await mine();
+    });
+    expect(await isPaused()).to.equal(true);
+    expect(logged.some((line) => "rule" in line && line.rule === "hold-missing")).to.equal(true);
   });
 });

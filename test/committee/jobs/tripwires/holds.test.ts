@@ -1,11 +1,10 @@
 import { expect } from "chai";
-import type { Answered } from "../../../../committee/jobs/tripwires/alerts.ts";
 import { PriceVerdicts } from "../../../../committee/jobs/tripwires/holds/prices.ts";
-import type { Verdict } from "../../../../committee/jobs/tripwires/holds/prices.ts";
+import type { Past, Verdict } from "../../../../committee/jobs/tripwires/holds/prices.ts";
 import { judgeRawPrice } from "../../../../committee/jobs/tripwires/raw-price.ts";
 import { PRICE_RULES, RULES, THRESHOLDS } from "../../../../committee/jobs/tripwires/rules.ts";
 import type { Reading } from "../../../../committee/jobs/tripwires/rules.ts";
-import type { Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import type { Finding, Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
 import { ASSET } from "./aScriptedPool.ts";
 
 /** The pool's price, and the market's where a source works, for ten minutes unless it says otherwise. */
@@ -17,7 +16,11 @@ interface Stretch {
 }
 
 /** Applies the real rules once a minute, and gives the verdict at the end of each stretch. */
-function judge(stretches: readonly Stretch[], finding: Partial<Answered> = {}): Verdict[] {
+function judge(
+  stretches: readonly Stretch[],
+  { mode = "act", ...given }: Partial<Past & Pick<Finding, "mode">> = {},
+): Verdict[] {
+  const past = { isAccepted: () => false, isGapOpen: false, jump: undefined, ...given };
   const verdicts = new PriceVerdicts();
   const series: Reading[] = [];
   const watcher = {
@@ -36,9 +39,9 @@ function judge(stretches: readonly Stretch[], finding: Partial<Answered> = {}): 
       const findings = PRICE_RULES.flatMap((rule) => {
         const trip = RULES[rule](series, THRESHOLDS) ?? judgeRawPrice(rule, series, THRESHOLDS);
 
-        return trip === null ? [] : ({ asset: ASSET, rule, mode: "act", trip, ...finding } as Answered);
+        return trip === null ? [] : ({ asset: ASSET, rule, mode, trip } as Finding);
       });
-      verdict = verdicts.judge(watcher, ASSET, findings, false);
+      verdict = verdicts.judge(watcher, ASSET, findings, past);
     }
 
     return verdict;
@@ -75,9 +78,44 @@ describe("The verdict on a price, by which members sign holds", () => {
     expect(judge([calm, { ...calm, rawPrice: 300 }]).at(-1)).to.equal("right");
   });
 
-  it("L6 holds the leap of an asset without sources for longer than the rule trips, until it is back", () => {
-    expect(
-      judge([{ price: 100 }, { price: 300, minutes: 120 }, { price: 101 }, { price: 120 }]),
-    ).to.deep.equal(["unknown", "too high", "right", "unknown"]);
+  it("L6 takes two readings of a corrected price, but five minutes of a market that comes to a wrong one", () => {
+    const wrong = { price: 65, market: 100 };
+    const pushed = { price: 65, market: 65 };
+    const judgeAfter = (stretch: Stretch) => judge([calm, wrong, stretch]).at(-1);
+
+    expect([1, 2].map((minutes) => judgeAfter({ ...calm, minutes }))).to.deep.equal(["unknown", "right"]);
+    expect([5, 6].map((minutes) => judgeAfter({ ...pushed, minutes }))).to.deep.equal(["unknown", "right"]);
+  });
+
+  it("L6 needs no new trip for an error that comes back within an hour", () => {
+    const wrong = { price: 65, market: 100 };
+    const judgeAfter = (minutes: number) =>
+      judge([calm, wrong, { ...calm, minutes }, { ...wrong, minutes: 2 }]).at(-1);
+
+    expect([judgeAfter(10), judgeAfter(90)]).to.deep.equal(["too low", "unknown"]);
+  });
+
+  it("L6 holds no gap that the DAO has accepted, and none for more than a day", () => {
+    const wrong = { price: 65, market: 100 };
+
+    expect(judge([calm, wrong], { isAccepted: () => true }).at(-1)).to.equal("right");
+    expect(judge([calm, { ...wrong, minutes: 1_400 }, { ...wrong, minutes: 200 }])).to.deep.equal([
+      "right",
+      "too low",
+      "unknown",
+    ]);
+  });
+
+  it("L6 holds the leap of an asset without sources for longer than its rule trips, and only in its direction", () => {
+    const jump = { at: 660, fromPrice: 100 };
+    const judgeAfter = (stretch: Stretch) =>
+      judge([{ price: 100 }, { price: 300, minutes: 120 }, stretch], { jump }).at(-1);
+
+    expect([300, 101, 90].map((price) => judgeAfter({ price }))).to.deep.equal([
+      "too high",
+      "right",
+      "unknown",
+    ]);
+    expect(judgeAfter({ price: 300, minutes: 1_400 })).to.equal("unknown");
   });
 });
