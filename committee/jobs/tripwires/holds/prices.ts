@@ -55,9 +55,9 @@ export class PriceVerdicts {
 
     // Without a reference price, a jump is judged by the price from which it began.
     const isBlind = watcher.isBlind(asset);
-    const { fromPrice = NaN } = past.jump ?? {};
-    const measureGap = (one: Reading): number =>
-      gapOf(isBlind ? { ...one, others: [{ price: fromPrice, depthUsd: null }] } : one, limits);
+    const { fromPrice } = past.jump ?? {};
+    const others = fromPrice === undefined ? [] : [{ price: fromPrice, depthUsd: null }];
+    const measureGap = (one: Reading): number => gapOf(isBlind ? { ...one, others } : one, limits);
     const gap = measureGap(series.at(-1) ?? { at });
 
     const last = this.#proofs.get(asset);
