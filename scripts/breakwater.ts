@@ -28,6 +28,7 @@ const COMMANDS: Readonly<
   "sign-pause": ["signs an emergency order", () => import("../committee/main.ts"), "sign-pause"],
   "send-pause": ["submits a signed emergency order", () => import("../committee/main.ts"), "send-pause"],
   draft: ["drafts the parameters of a risk gate for a DAO's governor", () => import("./deploy-draft.ts")],
+  members: ["writes the members' files into the parameters", () => import("./deploy-members.ts")],
   deploy: ["deploys Breakwater on a lending pool, or only its risk gate", () => import("./deploy.ts")],
   check: ["compares a live deployment with its parameters", () => import("./deploy-check.ts")],
   market: ["puts a test pool on a local chain", () => import("./deploy-market.ts")],

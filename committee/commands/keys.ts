@@ -1,13 +1,18 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Wallet } from "ethers";
-import { z } from "zod";
+import type { z } from "zod";
 import { BreakwaterError } from "../lib/errors.ts";
+import { lowerHex } from "../lib/hex.ts";
 import { readJsonFile } from "../lib/json-file.ts";
 import { loadSigningKey, publicKeyOf } from "../lib/keys/keystore.ts";
-import { address, faultsOf, hex, socket } from "../lib/schema.ts";
+import { memberFileSchema } from "../lib/member-file.ts";
+import type { MemberFile } from "../lib/member-file.ts";
+import { faultsOf } from "../lib/schema.ts";
 import { readTextFile } from "../lib/text-file.ts";
+import { readManifest } from "../scoring/inference/manifest.ts";
+import { shippedModelNames } from "../scoring/shipped-models.ts";
 import type { InputOf } from "./arguments.ts";
 
 /** What a new node lacks; the message says what to do. */
@@ -21,15 +26,7 @@ export const MEMBER_FILE = "member.json";
 const KEEPER_FILE = "keeper.json";
 export const PASSWORD_FILE = "password.txt";
 
-/** What the other members and the DAO need to know of a member. Nothing in it is secret. */
-const memberSchema = z.strictObject({
-  signer: address,
-  gas: address,
-  publicKey: hex(32, "an ed25519 public key"),
-  address: socket,
-});
-
-export const readMember = (file: string) => readForm(file, memberSchema);
+export const readMember = (file: string) => readForm(file, memberFileSchema);
 
 /** Reads a file of a known form; the message names the file, the place and the fault. */
 export function readForm<Form>(file: string, schema: z.ZodType<Form>): Form {
@@ -53,6 +50,17 @@ function openKeyFolder(out: string) {
   };
 }
 
+/** Of another model than a shipped one, the DAO needs what the registry holds. */
+function describeModel(model: string): MemberFile["model"] {
+  if (shippedModelNames().includes(model)) return model;
+  if (!existsSync(model))
+    refuse(`--model ${model} is no folder, and none of ${shippedModelNames().join(", ")}: correct it.`);
+
+  const { id, sha256, featureSchema } = readManifest(model);
+
+  return { modelHash: lowerHex(sha256), schemaHash: lowerHex(featureSchema), cardUri: `${id}/manifest.json` };
+}
+
 /** Makes a node's three keys in a new folder, which only its owner can read. Resolves with what to tell him. */
 export async function makeKeys({
   out,
@@ -60,8 +68,15 @@ export async function makeKeys({
   keeper,
   rotate,
   passwordFile,
+  owner,
+  model,
 }: InputOf<"keys">): Promise<string> {
-  if (rotate !== undefined) return rotateKey(out, rotate, reachedAt, passwordFile);
+  const wishes = {
+    ...(reachedAt !== undefined && { address: reachedAt }),
+    ...(owner !== undefined && { operator: owner }),
+    ...(model !== undefined && { model: describeModel(model) }),
+  };
+  if (rotate !== undefined) return rotateKey(out, rotate, wishes, passwordFile);
   const password =
     passwordFile === undefined ? randomBytes(24).toString("base64url") : readPassword(passwordFile);
   const write = openKeyFolder(out);
@@ -73,7 +88,7 @@ export async function makeKeys({
   const { privateKey } = generateKeyPairSync("ed25519");
   write("transport.pem", privateKey.export({ type: "pkcs8", format: "pem" }) as string);
   const [signer, publicKey] = [report.address, publicKeyOf(privateKey)];
-  const member = { signer, gas: gas.address, publicKey, address: reachedAt };
+  const member = { signer, gas: gas.address, publicKey, ...wishes };
   write(MEMBER_FILE, `${JSON.stringify(member, null, 2)}\n`, 0o644);
   const opens =
     passwordFile === undefined
@@ -81,8 +96,8 @@ export async function makeKeys({
       : `Keep ${passwordFile} apart: it opens`;
   return `The keys are in ${out}. Keep a copy of the folder. ${opens} both keystores,
 and transport.pem is not encrypted.
-${join(out, MEMBER_FILE)} is public: give it to the DAO and to the other operators.
-The node signs as ${report.address} and pays gas from ${gas.address}.
+${join(out, MEMBER_FILE)} is public: give it to the DAO.
+The node signs as ${report.address}. Send gas money to ${gas.address}.
 Next, with the DAO's deployment.json: npx breakwater config --help
 `;
 }
@@ -105,12 +120,7 @@ Next: npx breakwater keeper --rpc URL --deleverager ADDRESS --key ${file}${opene
 }
 
 /** Makes a new report key beside the old gas and transport keys, so that peers and money stay as they are. */
-async function rotateKey(
-  out: string,
-  from: string,
-  reachedAt?: string,
-  passwordFile?: string,
-): Promise<string> {
+async function rotateKey(out: string, from: string, wishes: object, passwordFile?: string): Promise<string> {
   const member = readMember(join(from, MEMBER_FILE));
   const password = readPassword(passwordFile ?? join(from, PASSWORD_FILE));
   // Both keystores share one password.
@@ -126,9 +136,10 @@ async function rotateKey(
   for (const [name, text] of kept) write(name, text);
   const report = Wallet.createRandom();
   write("report.json", await report.encrypt(password));
-  const next = { ...member, signer: report.address, address: reachedAt ?? member.address };
+  const next = { ...member, signer: report.address, ...wishes };
   write(MEMBER_FILE, `${JSON.stringify(next, null, 2)}\n`, 0o644);
   return `The keys are in ${out}. Only the report key is new: the other members need change nothing.
-Ask the DAO to list ${report.address} in the place of ${member.signer}. Once it has, point "keys" in node.json to ${out} and restart.
+Give ${join(out, MEMBER_FILE)} to the DAO, which lists ${report.address} in the place of ${member.signer}.
+Once that is executed, run npx breakwater config --update --deployment FILE --keys ${out}, and restart the node.
 `;
 }

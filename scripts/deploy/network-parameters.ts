@@ -7,7 +7,9 @@ import { readManifest } from "../../committee/scoring/inference/manifest.ts";
 import { candidateNames, modelFolder, modelNames } from "../../committee/scoring/shipped-models.ts";
 import { readMemberFile } from "../../committee/scoring/inference/model.ts";
 import { readJsonFile } from "../../committee/lib/json-file.ts";
-import { hex, integer } from "../../committee/lib/schema.ts";
+import type { JsonFile } from "../../committee/lib/json-file.ts";
+import { contactSchema, registeredModelSchema } from "../../committee/lib/member-file.ts";
+import { integer } from "../../committee/lib/schema.ts";
 import { rulesSchema, sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
 import { cancellerSchema, findCancellerProblems } from "./schemas/canceller.ts";
 import { MARKET_KINDS, MARKET_SHAPE } from "../protocols/table.ts";
@@ -25,7 +27,6 @@ import {
 import { vaultStewardSchema } from "../planning/schemas/policies.ts";
 import { replacesSchema } from "./schemas/replaces.ts";
 
-const hash = hex(32, "a hash");
 const bps = integer(0, 10_000, "basis points");
 
 const memberSchema = z.strictObject({
@@ -33,15 +34,8 @@ const memberSchema = z.strictObject({
   /** Runs the node and owns its bond; the signer itself where absent. */
   operator: address.optional(),
   /** The name of a model that comes with the node, the path of another model's folder, or what the registry holds of the model. */
-  model: z.union([
-    z.string().min(1),
-    z.strictObject({
-      modelHash: hash,
-      schemaHash: hash,
-      cardUri: z.string(),
-      folder: z.string().min(1).optional(),
-    }),
-  ]),
+  model: z.union([z.string().min(1), registeredModelSchema.extend({ folder: z.string().min(1).optional() })]),
+  node: contactSchema.optional(),
   weightBps: integer(1, 10_000, "basis points").optional(),
 });
 
@@ -155,8 +149,7 @@ function schemaOf(file: string, json: unknown): z.ZodType<z.infer<typeof schema>
 export type NetworkParameters = ReturnType<typeof readNetworkParameters>;
 
 /** Reads the file; throws ParametersError or FileError with a sentence for a person. */
-export const readNetworkParameters = (file: string) => {
-  const source = readJsonFile(file);
+export const readNetworkParameters = (file: string, source: JsonFile = readJsonFile(file)) => {
   const read = parseMarketParameters(schemaOf(file, source.json), file, source.json, source);
   const { named, others } = splitOffMarkets(read);
   const {
@@ -186,8 +179,8 @@ export const readNetworkParameters = (file: string) => {
   const { members, faults, forecasters = 1 } = parameters.committee;
   if (members.length < 3 * faults + 1) {
     throw new ParametersError(
-      `${file}: committee.members lists ${members.length}, and ${faults} faults take ${3 * faults + 1} or more: add each ` +
-        'as { "signer": ADDRESS, "model": NAME }.',
+      `${file}: committee.members lists ${members.length}, and ${faults} faults take ${3 * faults + 1} or more: name ` +
+        "the member.json of each to npx breakwater members.",
     );
   }
   for (const symbol of Object.keys(parameters.steward)) {

@@ -1,14 +1,19 @@
 import { defineCommand, UsageError } from "../../lib/command-line/command.ts";
-import { ADDRESS, FILE, FOLDER } from "../../lib/command-line/values.ts";
+import { ADDRESS, FILE, FOLDER, text } from "../../lib/command-line/values.ts";
 import { KEY_FILE, NODE, SOCKET, URLS, WEBHOOK } from "../options.ts";
 
 export const keys = defineCommand({
   call: `${NODE} keys`,
   about: `Makes the keys of a new node: report key and gas key as keystores with a random password, and the transport key. Also
-writes member.json, which is public, for the DAO and the other operators. With --keeper, it makes only the key of a keeper.`,
+writes member.json, which is public, for the DAO. With --keeper, it makes only the key of a keeper.`,
   options: {
     out: { value: FOLDER, required: true, about: "a new folder" },
     address: { value: SOCKET, about: "where the other members reach the node" },
+    owner: { value: ADDRESS, about: "who gets the member's bond back (default its report key)" },
+    model: {
+      value: text("MODEL", "the name of a shipped model, or a model's folder"),
+      about: "the model that the member offers to run (default one that the DAO chooses)",
+    },
     keeper: { about: "make only a key for npx breakwater keeper" },
     rotate: { value: FOLDER, about: "make a new report key only, and keep the other keys of this folder" },
     "password-file": {
@@ -17,15 +22,19 @@ writes member.json, which is public, for the DAO and the other operators. With -
     },
   },
   example: "--out keys --address node.example.org:7101",
-  read: ({ out, address, keeper, rotate, "password-file": passwordFile }) => {
+  read: ({ out, address, keeper, rotate, owner, model, "password-file": passwordFile }) => {
     if (keeper && (address ?? rotate) !== undefined)
       throw new UsageError("--keeper takes neither --address nor --rotate");
+    if (keeper && (owner ?? model) !== undefined)
+      throw new UsageError("--keeper takes neither --owner nor --model");
     if (!keeper && address === undefined && rotate === undefined)
       throw new UsageError("--address is missing");
     return {
       out,
       address,
       ...(keeper && { keeper }),
+      ...(owner && { owner }),
+      ...(model && { model }),
       ...(rotate === undefined ? {} : { rotate }),
       ...(passwordFile && { passwordFile }),
     };

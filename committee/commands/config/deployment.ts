@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { MULTICALL } from "../../chain/multicall.ts";
 import { rulesSchema } from "../../jobs/tripwires/settings.ts";
+import { seatsSchema } from "../../lib/member-file.ts";
 import { migrateRecord, recordVersionSchema } from "../../lib/migrate-record.ts";
 import { address, integer } from "../../lib/schema.ts";
 
@@ -26,6 +27,9 @@ const schema = z.object({
     .optional(),
   /** Of a deployment that has only the gate: the signers, in the order in which the DAO is asked to seat them. */
   members: z.array(address).optional(),
+  seats: seatsSchema.optional(),
+  /** The tripwires' own schema checks them. */
+  ownRules: z.array(z.unknown()).optional(),
   secondPrices: z.record(z.string(), z.looseObject(referencesShape)).optional(),
   /** By token, the modes of the tripwires that the parameters state. */
   rules: z.record(z.string(), rulesSchema).optional(),

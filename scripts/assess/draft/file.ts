@@ -1,3 +1,4 @@
+import type { ListedMember } from "../../deploy/members.ts";
 import { getAddress } from "ethers";
 import { z } from "zod";
 import { NEWEST_FORECASTERS } from "../../../committee/scoring/inference/forecasters.ts";
@@ -26,7 +27,7 @@ export interface Decided {
   readonly market: Market;
   readonly dao: Hex;
   readonly brake: Hex | undefined;
-  readonly members: readonly { readonly signer: string; readonly model: string }[];
+  readonly members: readonly ListedMember[];
   /** The token of the members' bonds; undefined for a committee without bonds. */
   readonly bond: Reserve | undefined;
   readonly depthOf: (reserve: Reserve) => number | undefined;

@@ -6,7 +6,7 @@ import { loadModel } from "../../../committee/scoring/inference/model.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { percent, trueOf } from "../../../committee/lib/words.ts";
-import { readMember } from "../../../committee/commands/keys.ts";
+import { assignModels, readMemberFiles } from "../../deploy/members.ts";
 import { PANEL_FEEDS } from "../../../committee/commands/config/member.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";
@@ -54,17 +54,14 @@ export async function draft(file: string, options: AssessOptions) {
 }
 
 function membersOf(files: readonly string[]): Decided["members"] {
-  const signers = files.map((file) => getAddress(readMember(file).signer));
-  const again = files.find((_, i) => signers.indexOf(signers[i] ?? "") < i);
-  if (again !== undefined)
-    throw new AssessError(`${again} names a member twice: name each member.json once.`);
+  const members = readMemberFiles(files);
   if (files.length > 0 && (files.length < LEAST_MEMBERS || files.length > MOST_MEMBERS)) {
     throw new AssessError(
       `A committee has ${LEAST_MEMBERS} to ${MOST_MEMBERS} members, not ${files.length}: name the member.json of each, or none.`,
     );
   }
-  const names = modelNames();
-  return signers.map((signer, i) => ({ signer, model: names[i % names.length] ?? "" }));
+
+  return assignModels(members);
 }
 
 async function decide(chain: Chain, members: Decided["members"], options: AssessOptions) {
@@ -103,7 +100,8 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     bounds: await chooseBounds(market, seconds, chain, { block, at }),
     withPool: depths.length > 0,
   };
-  const names = members.length === 0 ? modelNames() : [...new Set(members.map(({ model }) => model))];
+  const shipped = members.flatMap(({ model }) => (typeof model === "string" ? model : []));
+  const names = shipped.length === 0 ? modelNames() : [...new Set(shipped)];
   const models = await Promise.all(names.map((name) => loadModel(modelFolder(name))));
   try {
     const hour = Number(block.timestamp) - (Number(block.timestamp) % HOUR_S);
@@ -204,7 +202,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
     ...describeCaps(market.reserves, decided.caps, market.caps),
     ...trueOf([
       members.length === 0 &&
-        "It has no members yet: list four to six in committee.members, or draft again with their member.json files.",
+        "It has no members yet: name four to six member.json files to npx breakwater members.",
       options.dao === undefined &&
         `The DAO is taken to be the pool's admin ${getAddress(dao)}; --dao names another.`,
       brake === undefined &&

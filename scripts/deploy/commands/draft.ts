@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { getAddress } from "ethers";
-import { readMember } from "../../../committee/commands/keys.ts";
 import { keepTalking, print } from "../../command-line/terminal.ts";
 import { DeployError, openChain } from "../../planning/chain.ts";
 import { Plan } from "../../planning/plan.ts";
 import { ParametersError } from "../../planning/parameters.ts";
+import { dropModel, readMemberFiles } from "../members.ts";
 import { cancellerSchema, toCancellerTerms } from "../schemas/canceller.ts";
 import { parseGateParameters } from "../schemas/gate.ts";
 import { openCanceller } from "../targets/gate/canceller/open.ts";
@@ -35,7 +35,7 @@ async function draft({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCo
   if (existsSync(out))
     throw new DeployError(`${out} exists: give --out a new file, or move the old one away.`);
 
-  const members = memberFiles.map((file) => ({ signer: getAddress(readMember(file).signer) }));
+  const members = readMemberFiles(memberFiles).map(dropModel);
   const governor = getAddress(given.governor.toLowerCase());
   const chain = await openChain(rpc);
   const reader = new Plan(chain.provider, "draft");
@@ -74,6 +74,6 @@ async function draft({ out, rpc, memberFiles, ...given }: InputOf<typeof draftCo
   print(
     members.length > 0
       ? `Review ${out}, and see the plan: npx breakwater deploy --parameters ${out} --rpc URL`
-      : `${out} has no members yet: add four or more to committee.members, each as { "signer": ADDRESS } from its member.json.`,
+      : `${out} has no members yet: name four or more member.json files to npx breakwater members.`,
   );
 }

@@ -3,8 +3,8 @@ import { dirname, join } from "node:path";
 import { Wallet, getAddress, parseUnits } from "ethers";
 import type { SigningKey } from "ethers";
 import { UsageError } from "../../../committee/lib/command-line/command.ts";
-import { modelNames } from "../../../committee/scoring/shipped-models.ts";
-import { readMember } from "../../../committee/commands/keys.ts";
+import { assignModels, readMemberFiles } from "../members.ts";
+import type { ListedMember } from "../members.ts";
 import { claimFile } from "../../command-line/claim.ts";
 import { planAaveMarket } from "../aave-market.ts";
 import type { AaveMarket } from "../aave-market.ts";
@@ -43,10 +43,9 @@ export async function main(args: Options): Promise<void> {
 
 /** Puts the market there, and writes the parameters of a Breakwater for it. Resolves with what to tell the user. */
 export async function createTestMarket(args: Options, parameters: DeploymentParameters): Promise<string> {
-  const nodes = args.memberFiles.map(readMember);
-  const signers = [...(args.signers ?? []), ...nodes.map(({ signer }) => signer)];
-  const members = signers.map((signer) => getAddress(signer.toLowerCase()));
-  if (new Set(members).size < Math.max(4, members.length))
+  const withoutNodes = (args.signers ?? []).map((signer) => ({ signer: getAddress(signer.toLowerCase()) }));
+  const members = assignModels([...withoutNodes, ...readMemberFiles(args.memberFiles)]);
+  if (new Set(members.map(({ signer }) => signer)).size < Math.max(4, members.length))
     throw new DeployError("A committee takes four different members or more: name the member.json of each.");
   const file = join("deployments/parameters", `${args.name}.json`);
   // A copy of what the last run wrote tells whether somebody has edited the file since.
@@ -81,7 +80,9 @@ export async function createTestMarket(args: Options, parameters: DeploymentPara
   if ((await openSteps(steps.slice(-1))).length > 0) await carryOut(steps, sender);
   const owner = await market.provider.getACLAdmin();
   await carryOut(await provideMulticall(provider), sender);
-  if (canFund) for (const account of [owner, ...nodes.map(({ gas }) => gas)]) await fund(provider, account);
+  if (canFund)
+    for (const account of [owner, ...members.flatMap(({ node }) => node?.gas ?? [])])
+      await fund(provider, account);
   const text = fileFor(parameters, market, { chainId: chain.chainId, owner, members });
   for (const path of [file, copy]) {
     mkdirSync(dirname(path), { recursive: true });
@@ -109,12 +110,10 @@ const planTokens = (
 const fileFor = (
   reviewed: DeploymentParameters,
   { providerAddress, tokens, feeds }: AaveMarket,
-  about: { readonly chainId: number; readonly owner: string; readonly members: readonly string[] },
+  about: { readonly chainId: number; readonly owner: string; readonly members: readonly ListedMember[] },
 ): object => {
   const { chainId, owner, members } = about;
   const { reserves, committee, timelock, ...policies } = fitToCommittee(reviewed, members.length);
-  const models = modelNames();
-  const seats = members.map((signer, i) => ({ signer, model: models[i % models.length] }));
   const terms = Object.entries(reserves).map(([symbol, reserve]) => {
     const { decimals, ltvBps, liquidationThresholdBps, depthUsd, depthSource } = reserve;
     const own = { decimals, ltvBps, liquidationThresholdBps, depthUsd, depthSource };
@@ -124,7 +123,7 @@ const fileFor = (
     chainId,
     addressesProvider: providerAddress,
     reserves: Object.fromEntries(terms) as object,
-    committee: { ...committee, members: seats },
+    committee: { ...committee, members },
     timelock: { ...timelock, proposers: [owner] },
     brake: owner,
     ...policies,

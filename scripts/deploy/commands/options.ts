@@ -90,6 +90,20 @@ proposals the gate would have stopped. docs/existing-dao.md is the tutorial.`,
   read: (values, memberFiles) => ({ ...values, memberFiles }),
 });
 
+export const membersCommand = defineCommand({
+  call: "npx breakwater members",
+  about: `Writes the committee into a file of parameters. Each MEMBER is the member.json of a node, so name those of all who are to
+have a seat. Whoever stays keeps the place, and a newcomer takes that of one who leaves. Sends nothing.`,
+  options: { parameters },
+  words: "MEMBER...",
+  example: "--parameters deployments/parameters/ethereum.json members/*.json",
+  read: (values, memberFiles) => {
+    if (memberFiles.length === 0) throw new UsageError("No member.json is named");
+
+    return { ...values, memberFiles };
+  },
+});
+
 export const checkCommand = defineCommand({
   call: "npx breakwater check",
   about: `Compares a live deployment with its reviewed parameters and this source: code, roles, delays, models, committee, markets

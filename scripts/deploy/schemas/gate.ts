@@ -4,6 +4,7 @@ import { ZeroAddress, getAddress } from "ethers";
 import { z } from "zod";
 import { readJsonFile } from "../../../committee/lib/json-file.ts";
 import type { JsonFile } from "../../../committee/lib/json-file.ts";
+import { contactSchema } from "../../../committee/lib/member-file.ts";
 import { address, integer } from "../../../committee/lib/schema.ts";
 import { RULES_HASH } from "../../../committee/proposals/rules-hash.ts";
 import { cancellerSchema, findCancellerProblems } from "./canceller.ts";
@@ -20,7 +21,11 @@ export const account = address
   .transform(getAddress)
   .refine((given) => given !== ZeroAddress, "must not be the zero address");
 
-const memberSchema = z.strictObject({ signer: account, operator: account.optional() });
+const memberSchema = z.strictObject({
+  signer: account,
+  operator: account.optional(),
+  node: contactSchema.optional(),
+});
 const committeeSchema = z.strictObject({
   members: z.array(memberSchema),
   faults: whole(1, 10).optional(),
@@ -98,7 +103,7 @@ function* findProblems({ canceller, oracle, committee }: Reviewed): Generator<st
 
   const { members, faults, minOperators, operators } = completeCommittee(committee);
   if (members.length < 3 * faults + 1)
-    yield `committee.members lists ${members.length}, and a committee that bears ${faults} faulty takes ${3 * faults + 1} or more: add the signer of each member.json as { "signer": ADDRESS }.`;
+    yield `committee.members lists ${members.length}, and a committee that bears ${faults} faulty takes ${3 * faults + 1} or more: name the member.json of each to npx breakwater members.`;
   if (members.length > MOST_MEMBERS)
     yield `committee.members lists ${members.length}: remove all but ${MOST_MEMBERS}.`;
   if (minOperators > operators)
@@ -132,6 +137,7 @@ export function parseGateParameters(file: string, json: unknown, source?: JsonFi
     file,
     name: basename(file, ".json"),
     committee: completeCommittee(reviewed.committee),
+    listedMembers: reviewed.committee.members,
   };
 }
 

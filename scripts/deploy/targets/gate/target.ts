@@ -1,6 +1,7 @@
 import { print } from "../../../command-line/terminal.ts";
 import { showDifferences } from "../../engine/show.ts";
 import type { Target } from "../../engine/target.ts";
+import { listSeats } from "../../members.ts";
 import { describeMemberRequests } from "../pool/bill.ts";
 import { DeployError } from "../../../planning/chain.ts";
 import { checkGate, findVotedCalls } from "./check.ts";
@@ -33,6 +34,7 @@ export function toGateTarget(gate: GateDeployment): Target {
     record: (deployer) =>
       recordWithoutMarkets(gate, record, deployer, {
         members: reviewed.committee.members.map(({ signer }) => signer),
+        seats: listSeats(reviewed.committee.members, reviewed.listedMembers),
         proposals: { oracle, governors: [{ governor, name, ...toCancellerKeys(canceller) }] },
       }),
     async listProposals() {

@@ -1,6 +1,8 @@
 import type { Provider } from "ethers";
 import type { OwnBreakwater } from "./plan.ts";
 import type { LendingMarket } from "../../../planning/core.ts";
+import { listSeats } from "../../members.ts";
+import type { ListedMember } from "../../members.ts";
 import { readRetired } from "../funds/retired.ts";
 import { findOwnMulticall } from "../../test-chain/setup.ts";
 import type { OpenDeployment } from "./open.ts";
@@ -14,7 +16,9 @@ interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" |
   readonly chain: { readonly chainId: number; readonly provider: Provider };
   readonly input: {
     readonly protocol: LendingMarket;
+    readonly members: Parameters<typeof listSeats>[0];
     readonly parameters: {
+      readonly committee: { readonly faults: number; readonly members?: readonly ListedMember[] };
       readonly reserves: Readonly<Record<string, RecordedReserve>>;
       readonly treasury?: OpenDeployment["input"]["parameters"]["treasury"];
       readonly history?: readonly string[] | undefined;
@@ -123,6 +127,7 @@ export const record = async ({
       deployer,
       fromBlock: since,
       ...(multicall !== undefined && { multicall }),
+      seats: listSeats(input.members, input.parameters.committee.members),
       feeds: { ...listModelFeeds(input, before?.feeds), ...input.protocol.feeds },
       historyMarkets: breakwater.markets
         .filter(({ symbol }) => input.parameters.history?.includes(symbol))

@@ -126,6 +126,10 @@ const COMMITTEE: Keys = {
   },
   "committee.members.model":
     "The name of a folder in `committee/models/` or `committee/candidates/`, the path of another model, or an object with `modelHash`, `schemaHash` and `cardUri`. Such an object may name the model's `folder`, from which a proposal takes its name and its card.",
+  "committee.members.node.address":
+    "The host and port at which the other members reach its node. `npx breakwater members` writes all of `node`.",
+  "committee.members.node.publicKey": "The public part of its transport key.",
+  "committee.members.node.gas": "The account from which it pays gas.",
   "committee.members.weightBps": {
     meaning: "The member's initial weight in the median.",
     bounds: "1 to 3,333; all add up to 10,000, and the f heaviest weigh less than the f + 1 lightest",
@@ -285,6 +289,10 @@ export const GATE_SECTION: Section = {
       meaning: "An address that stands for the member's operator.",
       fallback: "the signer",
     },
+    "committee.members.node.address":
+      "The host and port at which the other members reach its node. `npx breakwater members` writes all of `node`.",
+    "committee.members.node.publicKey": "The public part of its transport key.",
+    "committee.members.node.gas": "The account from which it pays gas.",
     "committee.faults": {
       meaning: "How many faulty members the committee tolerates. It needs at least 3f + 1 members.",
       unit: "members",
