@@ -1,5 +1,6 @@
 import { globSync } from "node:fs";
 import { expect } from "chai";
+import type { DrillName } from "../../../scripts/rehearse/types.ts";
 import { aPoolWithALoan } from "../../fixtures/adapters/compoundV2World.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
@@ -14,7 +15,7 @@ describe("A rehearsal with drafted parameters, on a source that cannot list a ca
   const place = aWorkplace();
   let server: Awaited<ReturnType<typeof aNarrowEndpoint>>;
 
-  const rehearse = (pool: string, ...drills: string[]) =>
+  const rehearse = (pool: string, ...drills: DrillName[]) =>
     place.rehearse(["--fork", server.url, "--pool", pool], ...drills, "rungs", "roles", "values");
 
   before(async () => {
