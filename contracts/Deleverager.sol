@@ -38,7 +38,7 @@ import {MarketId} from "./types/MarketId.sol";
 /// - D4 Each call leaves the loan healthier, and no sequence of calls takes it past the target.
 /// - D5 The contract needs no role in the pool, never swaps, and keeps no token and no allowance that a call brings.
 /// - D6 Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's
-///   grace period or its sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel.
+///   sentinel, or a grace period with over an hour left, keeps liquidators from the two assets. Aave v3.7 has no sentinel.
 ///   Such dust is never sold below its highest price on record, and that record does not change while it is stopped.
 /// - D7 As the borrower's position manager, which it need not be, it only switches off dust with an LTV of 0, and only
 ///   within a repayment.

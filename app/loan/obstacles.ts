@@ -16,7 +16,7 @@ const BLOCKING: Sentences = {
   LtvZero: (names, is) =>
     `${names || "A collateral"} ${is} closed to new loans (an LTV of 0), and Aave lets no other collateral leave first. A keeper cannot get past that.`,
   GracePeriod: () =>
-    "The pool gives a grace period after a pause or an outage. No keeper may act until it ends.",
+    "The pool gives a grace period after a pause or an outage. No keeper may act until it nears its end.",
   Liquidatable: () => "Its health is below 1: that is too late for a keeper.",
   Dust: (names) => `There is too little ${names} to repay anything with.`,
   Unread: () => "A price or the contract could not be read, so a keeper may not be able to act.",

@@ -152,6 +152,7 @@ export const holdsAbi = new Abi([
   "function holdOf(bytes32 marketId) view returns ((address asset, bool isTooLow, bool isOwed, uint40 until, uint64 nonce))",
   "function isInForce(bytes32 marketId) view returns (bool)",
   "function nextHoldUntil() view returns (uint256)",
+  "function requireNoHold()",
   "function subjects() view returns (address[])",
   "function submitHold((bytes32 marketId, uint8 action, bool isOwed, uint64 nonce, uint64 validUntil, bytes32 committeeDigest, uint256[] kept) order, (uint8 member, bytes32 r, bytes32 vs)[] signatures)",
   "function wouldStop(bool isTooLow, bool isOwed) view returns (bool)",

@@ -176,7 +176,9 @@ export class RestrictionAlerts {
     return json === undefined ? undefined : (JSON.parse(json) as Known[]);
   }
 
-  #compare(pool: Hex, limits: readonly NamedLimit[], { number }: Block): void {
+  #compare(pool: Hex, all: readonly NamedLimit[], { number }: Block): void {
+    // A hold has alerts of its own, and may stop every reserve.
+    const limits = all.filter(({ isHeld }) => isHeld !== true);
     const now = limits.map(toKnown);
     const before = this.#listKnown(pool) ?? now;
     const begun = limits.filter((limit) => !before.some((one) => isSame(one, toKnown(limit))));

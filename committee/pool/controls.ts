@@ -97,6 +97,15 @@ export interface HoldSwitches {
   readonly listEmitters: (pool: Hex, at: PinnedReader) => Promise<readonly Hex[]>;
   /** By each event's signature. */
   readonly events: Readonly<Record<string, (args: EventArguments) => readonly HoldSwitch[]>>;
+  /** The switch as `readSwitches` calls it, if at all. */
+  readonly name: (
+    kind: number,
+    subject: Hex,
+    pool: Hex,
+    at: PinnedReader,
+  ) => Promise<Pick<SetSwitch, "asset" | "setting">[]>;
+  /** Set where a hold stops liquidations by a grace period, which is no switch. */
+  readonly givesGrace?: true;
 }
 
 export interface Controls {

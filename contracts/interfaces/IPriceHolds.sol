@@ -64,6 +64,10 @@ interface IPriceHolds {
     /// @custom:advice Order only the freeze.
     error NothingToHold(MarketId marketId);
 
+    /// @notice A hold is running, so the adapter must keep its rights.
+    /// @custom:advice Execute this again once the hold has ended.
+    error HoldStands(MarketId marketId);
+
     /// @notice The caller lacks the guardian's DISABLER_ROLE.
     /// @custom:advice Send the call from the timelock or the brake.
     error OnlyDisabler(address caller);
@@ -83,6 +87,9 @@ interface IPriceHolds {
     /// @notice Ends each hold that has expired, or whose market the guardian no longer guards through this adapter. Anybody may
     /// call, and without such a hold it does nothing.
     function endHolds() external;
+
+    /// @notice Does what `endHolds` does, and reverts if a hold is left. A proposal calls it before it takes the adapter's rights.
+    function requireNoHold() external;
 
     /// @notice Leaves these switches set when the holds end. Only the guardian's DISABLER_ROLE, which the timelock and the brake
     /// hold.

@@ -292,12 +292,12 @@ describe("Deleverager, when a price may be wrong or borrowers cannot act", () =>
       }
   });
 
-  it("D6: waits for the grace period after a pause", async () => {
+  it("D6: waits for the grace period after a pause, except in its last hour", async () => {
     const { aave, tokens, time, quote } = await setUp();
     for (const asset of [tokens.WETH, tokens.USDC]) {
-      await aave.configurator["setReservePause(address,bool,uint40)"](asset, false, 600);
-      await time.increaseTo(await aave.pool.getLiquidationGracePeriod(asset));
-      expect((await quote()).reason, "in its last second").to.equal(REASON.gracePeriod);
+      await aave.configurator["setReservePause(address,bool,uint40)"](asset, false, 4_200);
+      await time.increaseTo((await aave.pool.getLiquidationGracePeriod(asset)) - 3_601n);
+      expect((await quote()).reason, "before its last hour").to.equal(REASON.gracePeriod);
       await time.increase(1);
       expect((await quote()).reason).to.equal(REASON.none);
     }

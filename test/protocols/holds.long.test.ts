@@ -2,7 +2,9 @@ import { expect } from "chai";
 import { ACTION } from "../../committee/jobs/tripwires/holds/order.ts";
 import { chooseHold } from "../../committee/jobs/tripwires/holds/stake.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import { HOURS_PER_WEEK } from "../fixtures/aHoldOrder.ts";
+import { aPoolConfig, aTimelineReader } from "../committee/page/timeline/aTimelineReader.ts";
+import { findPool } from "../../committee/pool/protocols.ts";
+import { HOURS_PER_WEEK, aSignedHold } from "../fixtures/aHoldOrder.ts";
 import { RUNG } from "../fixtures/deployHooks.ts";
 import { addressOf } from "../scripts/proposals/aReviewer.ts";
 import { pinHead, plan } from "./owner.ts";
@@ -191,6 +193,50 @@ describeRows("A wrong price under a freeze and a hold", (open, name) => {
     await orderHold(ACTION.end);
 
     expect(await pool.readSettings()).to.deep.equal(held);
+  });
+
+  it("is shown as ending by itself, and stays out of the proposal that lifts the freeze", async () => {
+    const guarded = await open();
+    const { connection, pool, guardian, markets } = guarded;
+    const timeline = await aTimelineReader(
+      connection,
+      {
+        pools: aPoolConfig(
+          pool.address,
+          (await findPool(lowerHex(pool.address), await pinHead(guarded)))!.protocol,
+        ),
+        hooks: { guardian: lowerHex(await guardian.getAddress()) },
+      },
+      { listMarkets: () => markets },
+    );
+    await guarded.order(RUNG.freeze);
+    const before = (await timeline.read()).restrictions!;
+    if (cheapDebtUsd !== null)
+      await guarded.holds.submitHold(
+        ...(await aSignedHold(guarded.signing, guarded.holds, {
+          marketId: markets[0]!.id,
+          action: ACTION.holdTooLow,
+          isOwed: true,
+        })),
+      );
+    else await guarded.orderHold(ACTION.holdTooLow);
+
+    const now = (await timeline.read()).restrictions!;
+    const added = now.filter(({ title }) => before.every((one) => one.title !== title));
+    const listLines = (all: typeof now) => all.flatMap(({ ending }) => ending.proposal?.lines ?? []);
+    expect(added.map(({ title }) => title).join()).to.contain("Liquidations");
+    expect(added.filter(({ ending }) => !ending.sentence.includes("hold"))).to.deep.equal([]);
+    expect(listLines(now)).to.deep.equal(listLines(before));
+  });
+
+  it("makes a proposal that takes the adapter's rights fail, until it has ended", async () => {
+    const guarded = await open();
+    const { connection, holds } = guarded;
+    await misprice(guarded, TOO_LOW);
+    await expect(holds.requireNoHold()).to.be.revertedWithCustomError(holds, "HoldStands");
+
+    await connection.networkHelpers.time.increase(HOUR_S);
+    await expect(holds.requireNoHold()).to.emit(holds, "HoldEnded");
   });
 
   it("is ordered by the size of the debt, and not for dust", async () => {

@@ -163,6 +163,7 @@ export class Actor {
 
     const recall = (asset: Hex): Past => ({
       isAccepted: (finding) => this.#freezes.isAccepted(finding),
+      acceptedRatio: this.#freezes.readAcceptedRatio({ watcher, asset }),
       isGapOpen: alerts.isGapOpen(pool, asset),
       jump: this.#freezes.findOpenJump({ watcher, asset }),
     });

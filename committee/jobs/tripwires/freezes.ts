@@ -83,6 +83,10 @@ export class Freezes {
     return !needsOrder(accepted, finding);
   }
 
+  readAcceptedRatio({ watcher, asset }: WatchedAsset): number {
+    return (this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE).accepted.ratio;
+  }
+
   /** The jump of the pool's price for which the asset was frozen, unless the DAO has accepted it. */
   findOpenJump({ watcher, asset }: WatchedAsset): Jump | undefined {
     const { frozen, end, accepted } = this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE;

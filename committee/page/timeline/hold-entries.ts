@@ -2,10 +2,6 @@
 import type { Hex } from "../../lib/hex.ts";
 import type { EntryDeps, EntryPart } from "./entry.ts";
 import type { DecodedEvent } from "./events.ts";
-import { nameSetting } from "./rows.ts";
-
-export const HOLD_ENDING =
-  "It belongs to a hold, which ends when the price is right again, or within an hour unless the nodes renew it.";
 
 export async function describeHoldEvent(
   { name: event, args, log }: DecodedEvent,
@@ -22,7 +18,6 @@ export async function describeHoldEvent(
     by: "guardian",
     pool,
     assets: [asset],
-    values: [{ setting: nameSetting(pool, asset, "hold"), to: Number(isOrdered) }],
     includes: (change) => "isSet" in change,
   } satisfies Partial<EntryPart>;
   if (!isOrdered)

@@ -10,6 +10,7 @@ import type { SetSwitch } from "../../pool/controls.ts";
 import { somebody } from "../../pool/protocol.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { EntryDeps } from "./entry.ts";
+import { readHeldLimits } from "./held-limits.ts";
 import { RISK_KINDS, listPoolSources } from "./sources.ts";
 import type { PoolSource, ScoredMarket, Sources, TimelineConfig } from "./sources.ts";
 import { PARAMETERS, RUNG_SWITCHES } from "./words.ts";
@@ -22,8 +23,12 @@ interface LoweredParameter extends Omit<SetSwitch, "setting"> {
   readonly isLeftToDao?: boolean;
 }
 
-/** `ending` is set where the steward has a say in it. */
-type Limit = (SetSwitch | LoweredParameter) & { readonly pool: Hex; readonly ending?: string };
+/** `ending` is set where the steward has a say in it, or it belongs to a hold. */
+type Limit = (SetSwitch | LoweredParameter) & {
+  readonly pool: Hex;
+  readonly ending?: string;
+  readonly isHeld?: true;
+};
 
 export type NamedLimit = Limit & { readonly name: string };
 
@@ -45,8 +50,9 @@ export async function readLimits(
 
   const gather = async (readings: readonly Promise<Limit[]>[]): Promise<Limit[]> =>
     (await Promise.all(readings)).flat();
-  const [ofPools, ofSteward, ofGuardian] = await Promise.all([
+  const [ofPools, ofHolds, ofSteward, ofGuardian] = await Promise.all([
     gather(pools.map((source) => readPoolLimits(source, listNamed(source.pool, config, listSeen), at))),
+    gather(pools.map((source) => readHeldLimits(source, sources, at))),
     gather(steward === undefined ? [] : markets.map((market) => readStewardLimits(steward, market, at))),
     gather(guardian === undefined ? [] : markets.map((market) => readRung(guardian, market, pools, at))),
   ]);
@@ -57,7 +63,10 @@ export async function readLimits(
       !ofPools.some((one) => one.pool === pool && [asset, pool].includes(one.asset) && !one.mayBeUsual),
   );
   const distinct = new Map(
-    [...rungs, ...ofPools, ...ofSteward].map((one) => [`${one.pool} ${one.asset} ${one.setting}`, one]),
+    [...rungs, ...ofPools, ...ofHolds, ...ofSteward].map((one) => [
+      `${one.pool} ${one.asset} ${one.setting}`,
+      one,
+    ]),
   );
 
   return Promise.all(

@@ -116,7 +116,7 @@ export function suggestEnding(
   }
   if (limit.ending !== undefined) return undefined;
 
-  const stops = all.filter(isSwitch);
+  const stops = all.filter(isSwitch).filter(({ isHeld }) => isHeld !== true);
   const { lifted, kept: ofFreeze } =
     limit.setting === "frozen" ? divideSwitches(limit, stops, tables) : { lifted: [], kept: [] };
   const standing = stops.filter(

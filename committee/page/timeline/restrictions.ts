@@ -2,7 +2,6 @@ import { lowerHex } from "../../lib/hex.ts";
 import { percent } from "../../lib/words.ts";
 import { SWITCHES } from "../../pool/controls.ts";
 import type { KnownVote } from "./entry.ts";
-import { HOLD_ENDING } from "./hold-entries.ts";
 import type { NamedLimit } from "./limits.ts";
 import { suggestEnding } from "./reopening.ts";
 import { nameSetting } from "./rows.ts";
@@ -57,9 +56,6 @@ export function listRestrictions(
     const latest = "calm" in limit ? tables.findLatestChange(setting) : undefined;
     const hasLatest = latest !== undefined && latest.id !== entry?.id && latest.block >= unbrokenFrom;
 
-    const hold =
-      entry && tables.findSwitching(nameSetting(pool, entry.assets[0]?.asset ?? pool, "hold")).entry;
-    const isOfHold = hold?.id === entry?.id && entry !== undefined;
     const proposal = suggestEnding(limit, limits, tables);
 
     return {
@@ -70,9 +66,7 @@ export function listRestrictions(
       title: describeLimit(limit),
       cause: entry !== undefined && entry.block >= unbrokenFrom ? entry : null,
       ...(hasLatest && { latest }),
-      ending: isOfHold
-        ? { sentence: HOLD_ENDING, calls: [] }
-        : { ...describeEnding(limit, votes), ...(proposal && { proposal }) },
+      ending: { ...describeEnding(limit, votes), ...(proposal && { proposal }) },
     };
   });
 }

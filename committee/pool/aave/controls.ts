@@ -36,6 +36,8 @@ const toOther =
 export const aaveControls: Controls = {
   findEmitter: findConfigurator,
   holdSwitches: {
+    givesGrace: true,
+    name: (_, asset) => Promise.resolve([{ asset, setting: "paused" }]),
     listEmitters: async (pool, at) => [await findConfigurator(pool, at)],
     events: {
       "ReservePaused(address indexed asset, bool flag)": ({ asset, flag }) => [

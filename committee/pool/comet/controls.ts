@@ -66,6 +66,7 @@ export const describeUnpausing = (pool: string): string =>
 
 export const cometControls: Controls = {
   holdSwitches: {
+    name: (kind, asset) => Promise.resolve(kind === 0 ? [{ asset, setting: "liquidation-off" }] : []),
     listEmitters: (pool) => Promise.resolve([pool]),
     events: {
       "PauseAction(bool, bool, bool, bool absorb, bool buy)": ({ absorb, buy }) =>

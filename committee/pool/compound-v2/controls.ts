@@ -95,6 +95,11 @@ const readHoldSwitch = ({ market, action, flag }: EventArguments): HoldSwitch[] 
 
 export const compoundV2Controls: Controls = {
   holdSwitches: {
+    async name(kind, market, pool, at) {
+      const setting = kind === 0 ? undefined : BY_NUMBER[kind];
+
+      return setting === undefined ? [] : [{ asset: await findAsset(market, pool, at), setting }];
+    },
     listEmitters: async (pool, at) => [
       pool,
       (await readOptionalView(venusAbi.at(pool).vaiController(), at)) ?? pool,

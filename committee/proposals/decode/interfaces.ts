@@ -196,12 +196,14 @@ export const INTERFACES = {
     reinstate(uint8 member) | lets member {member} of the committee sign again
     approveVault(address who) | lets {target} move the treasury into the vault {who}
     setEdge((address source, address who, bytes32,uint16,uint16,uint8,uint8,uint8,uint16,uint32,uint32,uint128,uint128)) | lets scores move the treasury from {source} to {who}
-    acceptGap(address, address, address collateral, uint64 marketBps, uint16 backedBps, uint64) | keeps tripwires from freezing {collateral} at a market price of {marketBps} bps of the pool's, with a backing of {backedBps} bps
+    acceptGap(address, address, address collateral, uint64 marketBps, uint16 backedBps, uint64) | keeps tripwires from freezing or holding {collateral} at a market price of {marketBps} bps of the pool's, with a backing of {backedBps} bps
+    keepSwitches(uint256[]) | leaves what a hold of {target} has stopped as it is, until an admin opens it
     setTotalCap(uint128 cap) | lets {target} move up to {cap} units a day
     setEmissionPerSecond(address who, address[] rewards, uint88[] rates) | sets the rewards {rewards} for holders of {who} to {rates} units a second
     list(bytes32 market, (uint16,uint16,uint16,uint16,uint16,uint16,uint16,uint32,uint32,uint32,uint128)) | sells cover for {market}${LAYER_ZERO.caution}`,
   routine: `
     requireScoreBelow(bytes32 asset, uint16 scoreBound, uint32)
+    requireNoHold() | takes effect only while {target} has no hold
     requireUnchanged(address source, bytes, uint8, uint256, uint256) | takes effect only while the settings of {source} that it repeats are as they were when it was drafted
     editTerms(address on, address asset, uint256 ltvOrKept, uint256 thresholdOrKept, uint256 bonusOrKept)
     editRatios(address on, address asset, uint256 ltvWadOrKept, uint256 thresholdWadOrKept)

@@ -188,11 +188,20 @@ function baselineOf(effect: Effect, before: bigint, { simulation }: ProposalSnap
 function dangerOf(effect: Effect, snapshot: ProposalSnapshot): number {
   const { what = "", before, after, kind } = effect;
   const danger = PARAMETERS[what]?.danger;
-  if (kind === "caution") return NOTABLE;
+  if (kind === "caution") return Math.max(NOTABLE, weighAcceptance(effect));
   if (danger === undefined || after === undefined || before === after) return 0;
 
   const old = before === undefined ? null : Number(baselineOf(effect, before, snapshot));
   return Math.max(danger(old, Number(after)), what === "emission" ? weighRate(effect, snapshot) : 0);
+}
+
+/** The pool goes on lending at a price that is wrong by this gap. A quarter is more than any loan's margin. */
+function weighAcceptance({ call }: Effect): number {
+  if (call?.known?.fragment.name !== "acceptGap") return 0;
+
+  const [price = 1, backing = 1] = [call.args?.[3], call.args?.[4]].map((bps) => Number(bps) / 100_00);
+
+  return Math.min(1, 4 * (1 - Math.min(price, 1 / price, backing)));
 }
 
 const MONTH_S = 30n * 86_400n;

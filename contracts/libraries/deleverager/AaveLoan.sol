@@ -161,10 +161,12 @@ library AaveLoan {
         }
     }
 
-    /// @dev The pool's own conditions for a liquidation: borrowers have had no chance to act yet.
+    /// @dev The pool's own conditions for a liquidation: borrowers have had no chance to act yet. The last hour of a grace
+    /// period is the keepers', who must come before the liquidators. A hold's grace period is never longer, and may end at once.
     function _inGrace(Pair memory pair) private view returns (bool) {
-        if (pair.pool.getLiquidationGracePeriod(pair.collateral) >= block.timestamp) return true;
-        if (pair.pool.getLiquidationGracePeriod(pair.debt) >= block.timestamp) return true;
+        uint256 inAnHour = block.timestamp + 1 hours;
+        if (pair.pool.getLiquidationGracePeriod(pair.collateral) > inAnHour) return true;
+        if (pair.pool.getLiquidationGracePeriod(pair.debt) > inAnHour) return true;
         address sentinel = IAavePoolAddressesProvider(pair.provider).getPriceOracleSentinel();
         if (sentinel == address(0) || IAaveSentinel(sentinel).isLiquidationAllowed()) return false;
 

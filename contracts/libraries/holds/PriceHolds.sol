@@ -87,8 +87,9 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
     }
 
     /// @inheritdoc IPriceHolds
-    function endHolds() external {
-        if (_endExpired()) _writeSwitches(false);
+    function requireNoHold() external {
+        endHolds();
+        if (_isHolding()) revert HoldStands(_markets[0]);
     }
 
     /// @inheritdoc IPriceHolds
@@ -125,6 +126,11 @@ abstract contract PriceHolds is IPriceHolds, EIP712 {
         }
 
         return _isRestInForce(hold, all);
+    }
+
+    /// @inheritdoc IPriceHolds
+    function endHolds() public {
+        if (_endExpired()) _writeSwitches(false);
     }
 
     /// @inheritdoc IPriceHolds

@@ -3,6 +3,7 @@ import { Abi } from "../../../committee/lib/calls.ts";
 import { requireRatios } from "../../planning/calm-values.ts";
 import { DeployError } from "../../planning/chain.ts";
 import { differencesOf } from "../../planning/differences.ts";
+import { requireNoHold } from "../../planning/holds.ts";
 import type { CoreContracts } from "../../planning/core.ts";
 import {
   addressFrom,
@@ -147,7 +148,7 @@ export async function onComet(
     keepsWholeTokens: true,
     canHold: true,
     revise: (recorded) => revise(market, recorded),
-    createAdapters: (plan, masters) => createAdapters(plan, market, masters, obeys),
+    createAdapters: (plan, masters) => createAdapters(plan, market, masters, { pauser, obeys }),
     openPriceSources: () => Promise.resolve(describePriceSources(market)),
     checkMarkets: (markets) => checkMarkets(market, markets),
     checkRoles: async ({ collateralAdapter, pauseAdapter }) => {
@@ -190,12 +191,12 @@ const revise = async (
   };
 };
 
-/** @param obeys The guardian of the adapter that is the market's pause guardian now; null if that is no adapter. */
+/** `pauser` is the market's pause guardian now, and `obeys` its guardian; null if it is no adapter. */
 function createAdapters(
   plan: Plan,
   market: Market,
   { steward, guardian }: Pick<CoreContracts, "steward" | "guardian">,
-  obeys: string | null,
+  { pauser, obeys }: { readonly pauser: string; readonly obeys: string | null },
 ) {
   const { market: comet, configurator, proxyAdmin, pauseGuardian } = market.addresses;
   const [writes, pauses] = usesOf(market.reviewed);
@@ -205,9 +206,11 @@ function createAdapters(
     ? plan.create("CometV3HoldingAdapter", [comet, guardian, pauseGuardian, holds.hoursPerWeek])
     : plan.create(PAUSER, [comet, guardian, pauseGuardian]);
   const replaces = obeys === addressOf(guardian);
+  const handOver = pauserSteps(market, addressOf(pauseAdapter));
+  const checked = obeys === null ? handOver : requireNoHold(market.reader, pauser, handOver);
   const grants = [
     ...(writes ? admissionSteps(plan, market, addressOf(collateralAdapter)) : []),
-    ...(pauses ? pauserSteps(market, addressOf(pauseAdapter)).map((step) => ({ ...step, replaces })) : []),
+    ...(pauses ? checked.map((step) => ({ ...step, replaces })) : []),
   ];
   return { collateralAdapter, pauseAdapter, grants };
 }

@@ -244,7 +244,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`Deleverager._exchange`",
   ],
   D6: [
-    "Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's grace period or sentinel keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel. Such dust is never sold below its highest price on record, and that record does not change while the asset is stopped.",
+    "Nothing is repaid while more than dust of the loan is in frozen, paused or disabled assets, or while the pool's sentinel, or a grace period with over an hour left, keeps liquidators from the two assets that are exchanged. Aave v3.7 has no sentinel. Such dust is never sold below its highest price on record, and that record does not change while the asset is stopped.",
     "`AaveLoan.read`, `Dust.covers`: reasons `AssetStopped`, `GracePeriod`",
   ],
   D7: [

@@ -45,7 +45,7 @@ const SOURCES: readonly (readonly [name: string, contract: string, names: string
   [
     "holdsAbi",
     "IPriceHolds",
-    "HoldEnded HoldOrdered SwitchesHeld debtOf endHolds heldMarkets heldSwitches holdBudget holdOf isInForce nextHoldUntil subjects submitHold wouldStop",
+    "HoldEnded HoldOrdered SwitchesHeld debtOf endHolds heldMarkets heldSwitches holdBudget holdOf isInForce nextHoldUntil requireNoHold subjects submitHold wouldStop",
   ],
   ["pauseAdapterAbi", "IPauseAdapter", "rungOf supportedRungs"],
   ["lendingPauseAbi", "AaveV3PauseAdapter", "lentIds"],

@@ -68,6 +68,15 @@ describe("What review and propose tell", function () {
     expect(sent.code, sent.stderr).to.equal(0);
     expect(sent.stdout).to.match(/eeps tripwires from freezing .* 8,?500 bps/);
 
+    const review = (share: number) =>
+      dao.propose(
+        `accept WETH's market price at ${share} % of the pool's`,
+        "--guardian",
+        guardian.target as string,
+      );
+    expect((await review(10)).stdout).to.contain("Strict");
+    expect((await review(95)).stdout).not.to.contain("Strict");
+
     const written = readFileSync(join(dao.folder, "gap/calls.json"), "utf8");
     const [call] = (JSON.parse(written) as { calls: { data: string }[] }).calls;
     const [, , asset, price, backing] = acceptedGapsAbi.decodeFunctionData("acceptGap", call!.data);

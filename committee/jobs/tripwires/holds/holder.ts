@@ -11,7 +11,16 @@ import { Job } from "../../../lib/job.ts";
 import { PROTOCOLS } from "../../../pool/protocols.ts";
 import { pin } from "../watcher.ts";
 import type { Finding, Watcher } from "../watcher.ts";
-import { NO_AUTHORITY, SPENT, describeHold, describeMissing, describeOverlap, tellHoldNews } from "./news.ts";
+import {
+  NO_AUTHORITY,
+  OLD,
+  SPENT,
+  describeHold,
+  describeMissing,
+  describeOverlap,
+  describeStuck,
+  tellHoldNews,
+} from "./news.ts";
 import type { HoldNews } from "./news.ts";
 import { ACTION, chooseValidUntil } from "./order.ts";
 import type { HoldOrder } from "./order.ts";
@@ -79,6 +88,8 @@ export class Holder {
   #case: Case | null = null;
   #reading: Reading | null = null;
   #calmUntil = 0n;
+  /** The assets whose errors asked for a hold at the last look. */
+  #due: ReadonlySet<Hex> = new Set();
 
   constructor(deps: HolderDeps) {
     this.#deps = deps;
@@ -91,10 +102,13 @@ export class Holder {
     const verdicts = watcher.survey.assets.map(
       ({ asset }) => [asset, this.#prices.judge(watcher, asset, findings, recall(asset))] as const,
     );
-    const before = this.#case?.verdicts;
-    const isNews = verdicts.some(([asset, verdict]) => isWrong(verdict) && !isWrong(before?.get(asset)));
+    const judged = new Map(verdicts);
 
-    this.#case = { ...look, verdicts: new Map(verdicts) };
+    const due = new Set([...judged.keys()].filter((asset) => this.#isDue(asset, judged)));
+    const isNews = !due.isSubsetOf(this.#due);
+    this.#due = due;
+
+    this.#case = { ...look, verdicts: judged };
     if (isNews || head.timestamp >= this.#calmUntil) this.#job.ask();
   }
 
@@ -107,11 +121,16 @@ export class Holder {
   forget(): void {
     this.#case &&= { ...this.#case, verdicts: new Map() };
     this.#reading = null;
+    this.#due = new Set();
   }
 
   async idle(): Promise<void> {
     await this.#job.done;
     await this.#sender.idle();
+  }
+
+  #isDue(asset: Hex, verdicts: Case["verdicts"]): boolean {
+    return isWrong(verdicts.get(asset)) && !this.#prices.isOld(asset);
   }
 
   readonly #warn = (error: unknown): void => {
@@ -129,7 +148,11 @@ export class Holder {
     const { orders, expired, news } = this.#reading;
     const turn = { block: head.number, roster };
 
-    for (const hold of expired) this.#sender.endExpired(hold, turn);
+    const stuck = expired.flatMap((hold) => {
+      const failure = this.#sender.endExpired(hold, turn);
+
+      return failure === null ? [] : describeStuck(hold.asset, failure);
+    });
 
     const failures = orders.map(async ({ adapter, asset, order, view }): Promise<HoldNews[]> => {
       const failure = await this.#sender.order(adapter, order, view, turn);
@@ -137,7 +160,7 @@ export class Holder {
 
       return failure !== null && isHold ? [describeMissing(asset, `It could not be sent: ${failure}.`)] : [];
     });
-    const all = [...news, ...(await Promise.all(failures)).flat()];
+    const all = [...news, ...stuck, ...(await Promise.all(failures)).flat()];
     tellHoldNews(watcher.plan.pool, all, (asset) => nameOf(now, asset), this.#deps);
   }
 
@@ -156,7 +179,7 @@ export class Holder {
 
     const isCalm =
       states.every(({ holds }) => holds.length === 0) &&
-      !markets.some(({ asset }) => isWrong(verdicts.get(asset)));
+      !markets.some(({ asset }) => this.#isDue(asset, verdicts));
     this.#calmUntil = isCalm ? head.timestamp + CALM_SECONDS : 0n;
 
     return {
@@ -211,7 +234,8 @@ export class Holder {
       const until = isOfKind ? hold.until : 0n;
       if (hold?.isInForce === true && until > head.timestamp + RENEWAL_SECONDS) continue;
 
-      if (market === undefined) news.push(describeMissing(asset, NO_AUTHORITY));
+      if (this.#prices.isOld(asset)) news.push(describeMissing(asset, OLD));
+      else if (market === undefined) news.push(describeMissing(asset, NO_AUTHORITY));
       else if (nextUntil <= (hold?.isInForce === true ? until + LEAST_GAIN_SECONDS : head.timestamp))
         news.push(describeMissing(asset, SPENT));
       else due.push({ ...market, ...needed, action: isTooLow ? ACTION.holdTooLow : ACTION.holdTooHigh });

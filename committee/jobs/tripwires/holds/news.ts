@@ -11,6 +11,7 @@ export interface HoldNews {
 }
 
 export const SPENT = "The week's budget for holds is spent.";
+export const OLD = "The error has stood for over a day.";
 export const NO_AUTHORITY = "The guardian is disabled on its market, or its authority has ended.";
 
 export function describeHold({ asset, isTooLow, isInForce }: AdapterState["holds"][number]): HoldNews {
@@ -35,6 +36,12 @@ export const describeMissing = (asset: Hex, why: string): HoldNews => ({
   sentence: `The price of # is wrong, and its hold cannot begin or be renewed. ${why} Order a pause, or money will move at that price.`,
 });
 
+export const describeStuck = (asset: Hex, failure: string): HoldNews => ({
+  asset,
+  rule: "hold-stuck",
+  sentence: `The hold on # has expired, but cannot be ended: ${failure}. If its adapter has lost its role, the pool's admin must open the switches.`,
+});
+
 export const describeOverlap = (asset: Hex, adapter: Hex, repeated: readonly bigint[]): HoldNews => ({
   asset,
   rule: "hold-overlap",
@@ -44,6 +51,7 @@ export const describeOverlap = (asset: Hex, adapter: Hex, repeated: readonly big
 const ENDINGS = {
   hold: "The hold on # is no longer in force. A freeze stays until the DAO lifts it.",
   "hold-missing": "The hold on # is in force, or no longer due.",
+  "hold-stuck": "The hold on # is no longer stuck.",
   "hold-overlap": "No pause of another admin depends on the hold on # any more. Check that it still stands.",
 };
 

@@ -1,7 +1,13 @@
 // Whether a pool's price is proven wrong, proven right, or neither. Only the first renews a hold, and only the second ends one.
+//
+// Each reading has an error: how far the pool's price is from its reference, beyond the gap that the DAO has accepted. The
+// reference is the market. Only where no source has worked since a jump is it the price from which that jump began.
+// - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
+// - Right takes readings without an error.
+// The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Jump } from "../freeze-note.ts";
-import { gapOf, held, isGapRule, lasting } from "../rules.ts";
+import { held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Reading, Thresholds } from "../rules.ts";
 import type { Finding, Watcher } from "../watcher.ts";
 
@@ -11,20 +17,22 @@ export type Verdict = "too high" | "too low" | "right" | "unknown";
 export interface Past {
   /** Whether the DAO has accepted what trips. */
   readonly isAccepted: (finding: Finding) => boolean;
+  /** The market's price that the DAO has accepted, as a multiple of the pool's. */
+  readonly acceptedRatio: number;
   /** Whether a gap has tripped, and no source as good has seen it close. */
   readonly isGapOpen: boolean;
   /** A jump of the pool's price that the DAO has not accepted. Its rule trips for an hour only. */
   readonly jump: Jump | undefined;
 }
 
-/** An error of the pool's price. Times are in unix seconds. */
+/** An error that was proven. Times are in unix seconds. */
 interface Proof {
   readonly isTooLow: boolean;
-  /** The higher one of the pool's price and the right one. */
-  readonly higherUsd: number;
-  /** The pool's price. */
+  /** The pool's price, and the higher one of it and its reference. */
   readonly price: number;
+  readonly higherUsd: number;
   readonly since: number;
+  readonly sizeSince: number;
   readonly lastAt: number;
 }
 
@@ -33,10 +41,37 @@ const SAME_ERROR_SECONDS = 3_600;
 /** A hold buys time for a correction. An error that has outlasted this would only spend each week's budget. */
 const LONGEST_ERROR_SECONDS = 86_400;
 
-const leastGapOf = ({ gapBps, stuckBps }: Thresholds): number => Math.min(gapBps, stuckBps) / 100_00;
-
 const holdsIn = (readings: readonly Reading[], test: (reading: Reading) => boolean): boolean =>
   readings.length > 0 && readings.every(test);
+
+/** A share of the higher price: positive where the pool's is too low, and NaN where either is unknown. */
+function measureError(price: number, reference: number, acceptedRatio: number): number {
+  const [least, most] = [price * Math.min(1, acceptedRatio), price * Math.max(1, acceptedRatio)];
+  const nearest = Math.min(Math.max(reference, least), most);
+
+  return (reference - nearest) / Math.max(reference, nearest);
+}
+
+/** Undefined unless the pool's price has jumped, and no source has worked since. */
+function findUncheckedJump(
+  series: readonly Reading[],
+  trips: readonly Finding[],
+  past: Past,
+  limits: Thresholds,
+) {
+  const trip = trips.find(
+    ({ rule, trip: { market } }) => rule === "price-jump" && market === undefined,
+  )?.trip;
+  const { at = NaN, fromPrice } = trip
+    ? { at: trip.evidence[0]?.at, fromPrice: trip.expected }
+    : (past.jump ?? {});
+  if (fromPrice === undefined) return undefined;
+
+  const isChecked = series.some((one) => one.at > at && !Number.isNaN(marketOf(one, limits)));
+  const hasFallen = trip ? trip.found < trip.expected : past.jump?.hasFallen === true;
+
+  return isChecked ? undefined : { at, fromPrice, hasFallen };
+}
 
 /** Of one pool. */
 export class PriceVerdicts {
@@ -47,67 +82,60 @@ export class PriceVerdicts {
     return this.#proofs.get(asset)?.higherUsd ?? NaN;
   }
 
+  /** Whether the asset's error has stood for so long that it gets no more holds. */
+  isOld(asset: Hex): boolean {
+    const { since = 0, lastAt = 0 } = this.#proofs.get(asset) ?? {};
+
+    return lastAt - since > LONGEST_ERROR_SECONDS;
+  }
+
   judge(watcher: Watcher, asset: Hex, findings: readonly Finding[], past: Past): Verdict {
     const limits = watcher.plan.limitsOf(asset);
-    const least = leastGapOf(limits);
+    const least = Math.min(limits.gapBps, limits.stuckBps) / 100_00;
     const series = watcher.seriesOf(asset, "price-gap");
-    const { at = 0, price = NaN } = series.at(-1) ?? {};
+    const last = series.at(-1) ?? { at: 0 };
+    const { at, price = NaN } = last;
 
-    // Without a reference price, a jump is judged by the price from which it began.
-    const isBlind = watcher.isBlind(asset);
-    const { fromPrice } = past.jump ?? {};
-    const others = fromPrice === undefined ? [] : [{ price: fromPrice, depthUsd: null }];
-    const measureGap = (one: Reading): number => gapOf(isBlind ? { ...one, others } : one, limits);
-    const gap = measureGap(series.at(-1) ?? { at });
+    // A feed that a bound holds back proves nothing about the pool's price.
+    const trips = findings
+      .filter((one) => one.asset === asset && (isGapRule(one.rule) || one.rule === "price-jump"))
+      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one));
+    const acting = trips.filter(({ mode }) => mode === "act");
+    const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const last = this.#proofs.get(asset);
-    const earlier = last && at - last.lastAt <= SAME_ERROR_SECONDS ? last : undefined;
-    const prove = (isTooLow: boolean, higherUsd: number, first = at): Verdict => {
-      const since = earlier?.isTooLow === isTooLow ? earlier.since : first;
-      this.#proofs.set(asset, { isTooLow, higherUsd, price, since, lastAt: at });
+    const jump = findUncheckedJump(series, acting, past, limits);
+    const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
+    const errorOf = (one: Reading): number =>
+      measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);
+    const error = errorOf(last);
 
-      return at - since > LONGEST_ERROR_SECONDS ? "unknown" : isTooLow ? "too low" : "too high";
-    };
+    const stored = this.#proofs.get(asset);
+    const earlier = stored && at - stored.lastAt <= SAME_ERROR_SECONDS ? stored : undefined;
+    const isTooLow = leap === undefined && error > 0;
+    const isSame = earlier?.isTooLow === isTooLow;
 
-    const trips = listTrips(findings, asset, !isBlind && Math.abs(gap) < least);
-    const unaccepted = trips.filter((one) => !past.isAccepted(one));
-    const acting = unaccepted.filter(({ mode }) => mode === "act");
-    const trip = (acting.find(({ rule }) => isGapRule(rule)) ?? acting[0])?.trip;
+    // In a collapse, feed and market are far apart for a moment. Only the gap's own rules know what a lag explains.
+    const isKnown = jump ? jump.hasFallen === isTooLow : isSame || acting.some(({ rule }) => isGapRule(rule));
+    const needed = isKnown ? least : acting.length > 0 && !jump ? limits.wideGapBps / 100_00 : Infinity;
+    const isWrong = holdsIn(held(series, limits), (one) => (isTooLow ? 1 : -1) * errorOf(one) >= needed);
 
-    if (trip !== undefined)
-      return prove(
-        trip.found < trip.expected,
-        Math.max(price, trip.market === undefined ? trip.expected : 0),
-      );
-    if (unaccepted.length > 0) return "unknown";
-    if (trips.length > 0) {
-      this.#proofs.delete(asset);
-      return "right";
+    if (leap !== undefined || isWrong) {
+      const size = Math.abs(error) || 0;
+      const goesOn = isSame && size < earlier.sizeSince + limits.gapBps / 100_00;
+      const { since, sizeSince } = goesOn
+        ? earlier
+        : { since: earlier ? at : (jump?.at ?? at), sizeSince: size };
+      const higherUsd = Math.max(price, referenceOf(last) || 0);
+      this.#proofs.set(asset, { isTooLow, price, higherUsd, since, sizeSince, lastAt: at });
+
+      return isTooLow ? "too low" : "too high";
     }
 
-    const isTooLow = isBlind ? past.jump?.hasFallen === true : earlier?.isTooLow;
-    const goesOn = (one: Reading): boolean => (isTooLow === true ? 1 : -1) * measureGap(one) >= least;
-    if (isTooLow !== undefined && holdsIn(held(series, limits), goesOn))
-      return prove(isTooLow, price / (1 - Math.max(gap, 0)), isBlind ? past.jump?.at : at);
-
     // An exchange can be pushed to a wrong price for a moment. So the market alone must agree as long as a gap takes to trip.
-    const isCorrected = isBlind || Math.abs(price / (earlier?.price ?? NaN) - 1) >= least / 2;
+    const isCorrected = Math.abs(price / (earlier?.price ?? NaN) - 1) >= least / 2;
     const window = isCorrected ? held(series, limits) : lasting(series, limits.lagSeconds, limits);
+    const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
 
-    return !past.isGapOpen && holdsIn(window, (one) => Math.abs(measureGap(one)) < least)
-      ? "right"
-      : "unknown";
+    return !isDoubted && holdsIn(window, (one) => Math.abs(errorOf(one)) < least) ? "right" : "unknown";
   }
 }
-
-/**
- * A feed that a bound holds back proves nothing about the pool's price. A pump moves exchanges too, but a collapse that they
- * confirm is real, and needs its liquidations.
- */
-const listTrips = (findings: readonly Finding[], asset: Hex, doSourcesAgree: boolean): Finding[] =>
-  findings
-    .filter((one) => one.asset === asset && one.trip.isOfRawPrice !== true)
-    .filter(
-      ({ rule, trip }) =>
-        isGapRule(rule) || (rule === "price-jump" && (trip.found > trip.expected || !doSourcesAgree)),
-    );

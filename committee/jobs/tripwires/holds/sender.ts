@@ -33,6 +33,7 @@ export interface Turn {
 export interface ExpiredHold {
   readonly adapter: Hex;
   readonly marketId: Hex;
+  readonly asset: Hex;
   readonly until: bigint;
 }
 
@@ -99,14 +100,14 @@ export class HoldSender {
     return this.#attempt({ call, key: marketId, rank, isDone }, `${adapter} ${nonce}`, turn);
   }
 
-  /** Ends the holds that have expired, which takes no signature. */
-  endExpired({ adapter, marketId, until }: ExpiredHold, turn: Turn): void {
+  /** Ends the holds that have expired, which takes no signature. Returns why an attempt has failed. */
+  endExpired({ adapter, marketId, until }: ExpiredHold, turn: Turn): string | null {
     const { rank } = turnOf(turn.roster, until, this.#deps.member);
     const call = holdsAbi.at(adapter).endHolds();
     const isDone: Sending["isDone"] = async (ask) =>
       (await ask(holdsAbi.at(adapter).holdOf(marketId))).until !== until;
 
-    this.#attempt({ call, key: adapter, rank, isDone }, `${marketId} ${until}`, turn);
+    return this.#attempt({ call, key: adapter, rank, isDone }, `${marketId} ${until}`, turn);
   }
 
   /** One attempt at a time, and one a block. A peer's pending transaction is waited for until two blocks have left it out. */

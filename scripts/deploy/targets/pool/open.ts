@@ -13,6 +13,7 @@ import { MOVING_GOVERNOR, MOVING_ROLES, insertRevocations, isMoveOpen, readUpgra
 import { eventHashOf } from "./market-event.ts";
 import { readNetworkParameters } from "../../network-parameters.ts";
 import { ParametersError } from "../../../planning/parameters.ts";
+import { requireNoHold } from "../../../planning/holds.ts";
 import { Plan, addressOf } from "../../../planning/plan.ts";
 import type { RenewedContract, Step } from "../../../planning/plan.ts";
 import type { Protocol } from "../../../protocols/deploy.ts";
@@ -132,7 +133,7 @@ export const openDeployment = async (
     id.endsWith("Adapter") ? address : [],
   );
   const revocations = [...formerAdapters, ...upgraded.adapters]
-    .flatMap((address) => protocol.listRevocations?.(address) ?? [])
+    .flatMap((address) => requireNoHold(plan, address, protocol.listRevocations?.(address) ?? []))
     .map((step): Step => ({ ...step, kind: "role" }));
   insertRevocations(plan.steps, revocations);
 

@@ -3,6 +3,7 @@ import { ZeroAddress } from "ethers";
 import { SUCCESSIONS } from "../../../../committee/lib/successions.ts";
 import { DeployError } from "../../../planning/chain.ts";
 import { hashOf } from "../../checks/roles.ts";
+import { requireNoHold } from "../../../planning/holds.ts";
 import { addressOf, callOf, openSteps, stepOf } from "../../../planning/plan.ts";
 import type { Call, Plan, Step } from "../../../planning/plan.ts";
 import { listReserves } from "../deleverager/price-records.ts";
@@ -182,8 +183,8 @@ async function listHookTakeover(
   });
 
   const formerAdapters = new Set(hooks.map((id) => findAdapter(standing.breakwater, id)));
-  const revocations = [...formerAdapters].flatMap(
-    (adapter) => breakwater.protocol.listRevocations?.(adapter) ?? [],
+  const revocations = [...formerAdapters].flatMap((adapter) =>
+    requireNoHold(plan, adapter, breakwater.protocol.listRevocations?.(adapter) ?? []),
   );
 
   return [

@@ -72,7 +72,7 @@ async function aBoundedPool() {
   };
 }
 
-const NO_PAST = { isAccepted: () => false, isGapOpen: false, jump: undefined };
+const NO_PAST = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined };
 
 describe("A pool that reads a price through a bound", function () {
   this.timeout(300_000);

@@ -26,6 +26,15 @@ describe("Nodes with holds, on the real Aave", function () {
     holds = await world.connection.ethers.getContractAt("IPriceHolds", world.pauseAdapter);
   });
 
+  beforeEach(async () => {
+    const { ethers, networkHelpers } = world.connection;
+    const link = await ethers.getContractAt("DemoToken", world.link);
+
+    // An empty reserve gets no hold.
+    await link.mint(await world.aave.pool.getReserveAToken(world.link), 10n ** 22n, GAS);
+    await networkHelpers.mine();
+  });
+
   const readHold = () => holds.holdOf(world.idOf("LINK"));
   const isPaused = (): Promise<boolean> => world.aave.dataProvider.getPaused(world.link);
   const count = (event: string): number => logged.filter((line) => line.event === event).length;

@@ -5,6 +5,7 @@ import { judgeRawPrice } from "../../../../committee/jobs/tripwires/raw-price.ts
 import { PRICE_RULES, RULES, THRESHOLDS } from "../../../../committee/jobs/tripwires/rules.ts";
 import type { Reading } from "../../../../committee/jobs/tripwires/rules.ts";
 import type { Finding, Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import { createDice } from "../../../simulator/dice.ts";
 import { ASSET } from "./aScriptedPool.ts";
 
 /** The pool's price, and the market's where a source works, for ten minutes unless it says otherwise. */
@@ -19,14 +20,13 @@ interface Stretch {
 function judge(
   stretches: readonly Stretch[],
   { mode = "act", ...given }: Partial<Past & Pick<Finding, "mode">> = {},
+  verdicts = new PriceVerdicts(),
 ): Verdict[] {
-  const past = { isAccepted: () => false, isGapOpen: false, jump: undefined, ...given };
-  const verdicts = new PriceVerdicts();
+  const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
   const series: Reading[] = [];
   const watcher = {
     plan: { limitsOf: () => THRESHOLDS },
     seriesOf: () => series,
-    isBlind: () => series.at(-1)?.others?.length === 0,
   } as unknown as Watcher;
 
   return stretches.map(({ market, minutes = 10, ...prices }) => {
@@ -95,15 +95,75 @@ describe("The verdict on a price, by which members sign holds", () => {
     expect([judgeAfter(10), judgeAfter(90)]).to.deep.equal(["too low", "unknown"]);
   });
 
-  it("L6 holds no gap that the DAO has accepted, and none for more than a day", () => {
-    const wrong = { price: 65, market: 100 };
+  it("L6 measures an error beyond the gap that the DAO has accepted", () => {
+    const accepted = { acceptedRatio: 1.2, isGapOpen: true };
+    const within = { price: 100, market: 120 };
+    const beyond = { price: 100, market: 170 };
 
-    expect(judge([calm, wrong], { isAccepted: () => true }).at(-1)).to.equal("right");
-    expect(judge([calm, { ...wrong, minutes: 1_400 }, { ...wrong, minutes: 200 }])).to.deep.equal([
-      "right",
+    expect(judge([within], { ...accepted, isAccepted: () => true })).to.deep.equal(["right"]);
+    expect(judge([beyond, { ...within, minutes: 1 }, { ...beyond, minutes: 2 }], accepted)).to.deep.equal([
       "too low",
       "unknown",
+      "too low",
     ]);
+  });
+
+  it("L6 calls an error old after a day, unless it has grown", () => {
+    const isOldAfter = (...stretches: Stretch[]): boolean => {
+      const verdicts = new PriceVerdicts();
+      judge([calm, { price: 109, market: 100, minutes: 1_400 }, ...stretches], {}, verdicts);
+
+      return verdicts.isOld(ASSET);
+    };
+    const later = { price: 109, market: 100, minutes: 100 };
+
+    expect([isOldAfter(), isOldAfter(later), isOldAfter(later, { price: 300, market: 100 })]).to.deep.equal([
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it("L6 holds a collapse only if the market clearly denies it, or no source has worked since", () => {
+    const judgeCollapse = (...after: Stretch[]) =>
+      judge([calm, ...after], { jump: { at: 660, fromPrice: 100, hasFallen: true } }).at(-1);
+
+    expect([
+      judgeCollapse({ price: 5, market: 4.6 }),
+      judgeCollapse({ price: 5, market: 5 }, { price: 5, minutes: 120 }),
+      judgeCollapse({ price: 5, market: 100 }),
+      judgeCollapse({ price: 5, minutes: 120 }),
+    ]).to.deep.equal(["unknown", "unknown", "too low", "too low"]);
+  });
+
+  it("L6 never contradicts a working source, and never calls a price right without one, on any path", () => {
+    for (let seed = 1; seed <= 200; seed++) {
+      const dice = createDice(seed);
+      let market = 100;
+      const stretches = Array.from({ length: 12 }, (): Stretch => {
+        market *= dice.pick([1, 1, 0.95, 1.05, 0.6, 0.08]);
+        const price = market * dice.pick([1, 1, 1, 0.97, 0.85, 0.3, 1.2, 1.6]);
+
+        return {
+          price,
+          ...(dice.pick([true, true, true, false]) && { market }),
+          minutes: dice.pick([1, 2, 7, 20]),
+        };
+      });
+
+      for (const [place, verdict] of judge([calm, ...stretches])
+        .slice(1)
+        .entries()) {
+        const { price, market: seen } = stretches[place]!;
+        const ratio = price / (seen ?? NaN);
+        const about = `seed ${seed}, stretch ${place}`;
+
+        if (verdict === "right") expect(ratio, about).to.be.within(0.925, 1.082);
+        if (verdict === "too low" && seen !== undefined) expect(ratio, about).to.be.below(0.926);
+        if (seen !== undefined && ratio < 0.5 && stretches[place]!.minutes! >= 7)
+          expect(verdict, about).to.be.oneOf(["too low", "too high"]);
+      }
+    }
   });
 
   it("L6 holds the leap of an asset without sources for longer than its rule trips, and only in its direction", () => {
@@ -116,6 +176,5 @@ describe("The verdict on a price, by which members sign holds", () => {
       "right",
       "unknown",
     ]);
-    expect(judgeAfter({ price: 300, minutes: 1_400 })).to.equal("unknown");
   });
 });
