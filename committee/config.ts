@@ -17,6 +17,7 @@ import {
   endpoints,
   feedsSchema,
   hasActingRule,
+  findsSeat,
   isTrue,
   listOf,
   logLevel,
@@ -83,6 +84,7 @@ const keysSchema = z.strictObject({
   version: configVersionSchema,
   name: nodeName,
   member: memberIndex,
+  findsSeat,
   chain: z.strictObject({
     ...endpoints,
     committee: address,

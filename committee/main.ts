@@ -5,7 +5,7 @@ import { messageOf } from "./lib/errors.ts";
 import { readVersion } from "./lib/version.ts";
 import { helpFor, readCommandLine } from "./commands/arguments.ts";
 import type { Arguments, InputOf } from "./commands/arguments.ts";
-import { isMemberSetup } from "./commands/config/arguments.ts";
+import { isMemberSetup, isUpdate } from "./commands/config/arguments.ts";
 import type { StartedNode } from "./node/follow-successors.ts";
 
 const EXIT_UNEXPECTED = 1;
@@ -42,11 +42,7 @@ async function execute(args: Arguments): Promise<boolean> {
       process.stdout.write(await (await import("./commands/keys.ts")).makeKeys(args));
       return true;
     case "config":
-      process.stdout.write(
-        isMemberSetup(args)
-          ? await (await import("./commands/config/member.ts")).configure(args)
-          : await (await import("./commands/config/seatless.ts")).configureSeatless(args),
-      );
+      process.stdout.write(await configure(args));
       return true;
     case "verify":
       return (await import("./commands/verify.ts")).verify(args, print);
@@ -66,13 +62,14 @@ async function execute(args: Arguments): Promise<boolean> {
 
   const { hasSeat, isGateMember, loadConfig, requireSeat } = await import("./config.ts");
   const named = loadConfig(args.config);
+  if (args.command === "doctor" && args.passwordFile !== undefined)
+    named.keys.passwordFile = args.passwordFile;
   const config =
     args.command === "run"
       ? named
       : await (await import("./commands/current-config.ts")).readCurrentConfig(named);
   switch (args.command) {
     case "doctor":
-      if (args.passwordFile !== undefined) config.keys.passwordFile = args.passwordFile;
       if (isGateMember(config))
         return (await import("./commands/doctor/gate.ts")).diagnoseGate(config, args.testAlert);
       return hasSeat(config)
@@ -94,21 +91,36 @@ async function execute(args: Arguments): Promise<boolean> {
   }
 }
 
+async function configure(input: InputOf<"config">): Promise<string> {
+  if (isUpdate(input)) return (await import("./commands/config/update.ts")).updateConfig(input);
+
+  return isMemberSetup(input)
+    ? (await import("./commands/config/member.ts")).configure(input)
+    : (await import("./commands/config/seatless.ts")).configureSeatless(input);
+}
+
 /** Only a member loads the peer network, and only one that scores markets the model's runtime. */
 async function startConfigured(config: NodeConfig): Promise<StartedNode> {
   const { startFollowing } = await import("./node/follow-successors.ts");
+  const seats = await (await import("./commands/current-config.ts")).findSeats(config);
 
   if ("model" in config) {
     const { startNode } = await import("./node/node.ts");
     const { openParts } = await import("./node/parts.ts");
-    return startFollowing(config, async (current, openWatch) =>
-      startNode(current, await openParts(current), openWatch),
+    return startFollowing(
+      config,
+      async (current, openWatch) => startNode(current, await openParts(current), openWatch),
+      seats,
     );
   }
 
   if ("member" in config) {
     const { openGateParts, startGateNode } = await import("./node/gate.ts");
-    return startGateNode(config, await openGateParts(config));
+    return startFollowing(
+      config,
+      async (current, openWatch) => startGateNode(current, await openGateParts(current), openWatch),
+      seats,
+    );
   }
 
   const { startSeatlessNode } = await import("./node/seatless.ts");

@@ -10,6 +10,7 @@ import {
   checkSigner,
   confirmations,
   endpoints,
+  findsSeat,
   isTrue,
   logLevel,
   memberIndex,
@@ -26,6 +27,7 @@ const keysSchema = z.strictObject({
   version: configVersionSchema,
   name: nodeName,
   member: memberIndex,
+  findsSeat,
   chain: z.strictObject({
     chainId: endpoints.chainId,
     rpcUrls: endpoints.rpcUrls,

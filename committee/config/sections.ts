@@ -34,6 +34,7 @@ export const keyAccess = {
 };
 
 export const memberIndex = integer(0, 30, "member indices");
+export const findsSeat = z.boolean({ error: "must be true or false" }).optional();
 export const confirmations = integer(0, 1_000, "blocks").default(0);
 
 const TRANSPORT_KEY = "file://FILE, an ed25519 private key in PEM";
@@ -48,7 +49,12 @@ export const memberKeysSchema = z.strictObject({
 export const transportSchema = z.strictObject({
   listen: socket,
   peers: z.array(
-    z.strictObject({ member: memberIndex, address: socket, publicKey: hex(32, "an ed25519 public key") }),
+    z.strictObject({
+      member: memberIndex,
+      signer: address.optional(),
+      address: socket,
+      publicKey: hex(32, "an ed25519 public key"),
+    }),
     { error: "must be the list of the other members" },
   ),
 });
@@ -151,10 +157,21 @@ export function checkSigner(
 }
 
 export function checkPeers(
-  { member, transport }: { readonly member: number; readonly transport: z.infer<typeof transportSchema> },
+  {
+    member,
+    findsSeat,
+    transport,
+  }: {
+    readonly member: number;
+    readonly findsSeat?: boolean | undefined;
+    readonly transport: z.infer<typeof transportSchema>;
+  },
   report: ReportFault,
 ): void {
-  for (const peer of repeatedIn([member, ...transport.peers.map((one) => one.member)])) {
+  // While a change of the committee waits, the chain decides between two peers for one place.
+  const placed = transport.peers.filter(({ signer }) => findsSeat !== true || signer === undefined);
+
+  for (const peer of repeatedIn([member, ...placed.map((one) => one.member)])) {
     const whose = peer === member ? "this node itself" : "a member that is listed twice";
     report(["transport", "peers"], `names member ${peer}, ${whose}: list every other member once`);
   }

@@ -38,7 +38,11 @@ const GATE_JOBS = {
 } satisfies Readonly<Record<string, OpenJob<GateDeps>>>;
 
 /** Starts such a member; rejects with a sentence when it may not run, and closes the parts then. */
-export async function startGateNode(config: GateConfig, parts: MemberParts): Promise<RunningNode> {
+export async function startGateNode(
+  config: GateConfig,
+  parts: MemberParts,
+  openLastJob?: OpenJob<GateDeps>,
+): Promise<RunningNode> {
   const endpoints = await withMulticall(config, parts);
   const chain = assembleChain(config, { ...parts, endpoints });
   const deps: GateDeps = {
@@ -49,8 +53,10 @@ export async function startGateNode(config: GateConfig, parts: MemberParts): Pro
     contexts: { current: null, pools: [] },
   };
 
-  const openJobs = (node: NodeView) =>
-    Object.values<OpenJob<GateDeps>>(GATE_JOBS).map((open) => open(deps, node));
+  const openJobs = (node: NodeView) => [
+    ...Object.values<OpenJob<GateDeps>>(GATE_JOBS).map((open) => open(deps, node)),
+    openLastJob?.(deps, node) ?? null,
+  ];
   return RunningNode.start({ deps, openJobs });
 }
 

@@ -55,7 +55,7 @@ export function listMemberProblems(input: MemberHealth): Problems {
       `${connectedPeers} peers are connected, a quorum needs ${quorum - 1}: ask the other operators, check "transport.peers" and the firewall.`,
     "peer-keys":
       strangers.length > 0 &&
-      `Another transport key than "transport.peers" lists was shown for member ${strangers.join(", ")}: ask its operator for the present member.json, and whether it runs on this chain and oracle.`,
+      `Another transport key than "transport.peers" lists was shown for member ${strangers.join(", ")}: run config --update with the DAO's newest record, or ask its operator whether it runs on this chain and oracle.`,
     ...(signerFailures.length > 0 && { signer: joined(signerFailures.map((failure) => failure ?? false)) }),
     gas: joined((vitals?.accounts ?? []).map(problemOfAccount)),
   };

@@ -1,3 +1,4 @@
+import { pinnedAt } from "../chain/chain-reader.ts";
 import { ChainError } from "../chain/errors.ts";
 import type { ProposalJob } from "../jobs/governance/job.ts";
 import { healthChecks, showChecks } from "./health.ts";
@@ -7,12 +8,17 @@ import type { LedgerJob } from "../jobs/ledger/job.ts";
 import type { Vitals } from "./vitals.ts";
 import type { HealthCheck } from "../lib/http-server.ts";
 import type { Block } from "../chain/chain-reader.ts";
+import { membershipProblem } from "../chain/roster.ts";
 import { roundAt } from "../chain/rounds.ts";
 import type { Channels } from "../consensus/network/channels.ts";
 import type { Exchange } from "../consensus/network/exchange.ts";
 import type { NodeDeps } from "./parts.ts";
 import type { RoundJob } from "../jobs/rounds/job.ts";
 import type { RoundRecord } from "../jobs/rounds/round.ts";
+import { followMembers } from "./seats.ts";
+
+/** By the blocks' time. */
+const READ_EVERY_SECONDS = 60n;
 
 /** What a member's jobs are made of. */
 export interface Seat {
@@ -32,10 +38,16 @@ export class Membership implements NodeJob {
   readonly #node: NodeView;
   /** Those since the last one with a report. A round that is tried again counts once. */
   readonly #missedRounds = new Set<bigint>();
+  readonly #readMembers: ReturnType<typeof followMembers>;
+  /** By the committee at the newest block that was read. A round goes by the one at its first block. */
+  #problem: string | null = null;
+  #nextReadAt = 0n;
+  #reading: Promise<void> | null = null;
 
   constructor(seat: Seat, node: NodeView) {
     this.#seat = seat;
     this.#node = node;
+    this.#readMembers = followMembers(seat.deps.config.chain.committee);
   }
 
   async start(head: Block, signal: AbortSignal): Promise<void> {
@@ -47,6 +59,9 @@ export class Membership implements NodeJob {
     const isSuspended = roster.members[member]?.suspended === true;
     if (problem !== null && !isSuspended) throw new ChainError("WRONG_MEMBER", problem, { member });
 
+    this.#problem = problem;
+    this.#nextReadAt = head.timestamp + READ_EVERY_SECONDS;
+
     // Reads the history, and lets the model prove itself on it, before a round depends on either. A slow pool is read on.
     const snapshot = await taker.take(head, signal);
     await scorer.score(snapshot, roster.markets, roundAt(head.timestamp, roster.roundLength));
@@ -54,6 +69,25 @@ export class Membership implements NodeJob {
     await vitals.readAccounts(roster, signal);
     await exchange.start();
     vitals.read(head);
+  }
+
+  onHead(head: Block, signal: AbortSignal): void {
+    if (head.timestamp < this.#nextReadAt) return;
+
+    // The other checks tell of an endpoint that fails, and the next block reads again.
+    this.#reading ??= this.#readSeat(head, signal)
+      .catch(() => undefined)
+      .finally(() => {
+        this.#reading = null;
+      });
+  }
+
+  async #readSeat(head: Block, signal: AbortSignal): Promise<void> {
+    const { rpc, config, signer, modelHash } = this.#seat.deps;
+    const members = await this.#readMembers(pinnedAt({ rpc, contracts: config.chain, signal }, head));
+
+    this.#problem = membershipProblem({ members }, config.member, signer.address, modelHash);
+    this.#nextReadAt = head.timestamp + READ_EVERY_SECONDS;
   }
 
   onRound({ round, outcome = "failed", aggregate }: RoundRecord): void {
@@ -76,7 +110,7 @@ export class Membership implements NodeJob {
       vitals: vitals.state,
       quorum: contexts.current?.roster.quorum ?? 1,
       lastRound: rounds.last,
-      membership: contexts.current?.problem ?? null,
+      membership: this.#problem,
       keeping: ledger.state,
       hooks: hooks?.state ?? null,
       proposals: proposals?.state ?? null,
@@ -118,6 +152,10 @@ export class Membership implements NodeJob {
 
   async close(): Promise<void> {
     const { deps, exchange } = this.#seat;
-    await Promise.all([exchange.close(), ...deps.contexts.pools.map(async (pool) => pool.close?.())]);
+    await Promise.all([
+      this.#reading,
+      exchange.close(),
+      ...deps.contexts.pools.map(async (pool) => pool.close?.()),
+    ]);
   }
 }

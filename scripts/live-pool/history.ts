@@ -6,7 +6,7 @@ import { HOUR, hourlyCloses, toPrice } from "../../committee/chain/feeds/closes.
 import { decodeRound, latestRoundCall, readDecimals, roundsOf } from "../../committee/chain/feeds/feed.ts";
 import { readHistory } from "../../committee/chain/feeds/history.ts";
 import { readMany } from "../../committee/chain/views.ts";
-import { PANEL_FEEDS } from "../../committee/commands/config/member.ts";
+import { PANEL_FEEDS } from "../../committee/commands/config/decided.ts";
 import { MARKET_ASSETS } from "../market-data/panel.ts";
 import type { Setting } from "../command-line/values.ts";
 import { AssessError } from "./errors.ts";

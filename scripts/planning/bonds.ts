@@ -58,24 +58,32 @@ export const bondSteps = async (
   const erc20 = plan.connect<DemoToken>(token, ERC20);
   const isBonded = async (signer: string): Promise<boolean> =>
     (await plan.provider.getCode(spender)) !== "0x" && bonds.isBonded(signer);
-  const missing = async (): Promise<bigint> => {
-    const bonded = await Promise.all(members.map(({ signer }) => isBonded(signer)));
+  const missing = async (some: readonly Member[]): Promise<bigint> => {
+    const bonded = await Promise.all(some.map(({ signer }) => isBonded(signer)));
     return minimumBond * BigInt(bonded.filter((one) => !one).length);
   };
-  const pays = (await erc20.balanceOf(deployer)) >= (await missing());
-  const approve = stepOf(
-    "Let the bonds take the members' minimum",
-    deployer,
-    callOf(erc20, "approve", [spender, minimumBond * BigInt(members.length)]),
-    DEPOSIT_GAS / 4,
-    async () => (await erc20.allowance(deployer, spender)) >= (await missing()),
+  const pays = (await erc20.balanceOf(deployer)) >= (await missing(members));
+
+  return [...Map.groupBy(members, ({ operator }) => (pays ? deployer : operator))].flatMap(
+    ([payer, paid]) => {
+      const approve = stepOf(
+        "Let the bonds take the members' minimum",
+        payer,
+        callOf(erc20, "approve", [spender, minimumBond * BigInt(paid.length)]),
+        DEPOSIT_GAS / 4,
+        async () => (await erc20.allowance(payer, spender)) >= (await missing(paid)),
+      );
+      const deposits = paid.map((member) => {
+        const { signer, operator } = member;
+        const deposit = callOf(bonds, "deposit", [signer, operator, minimumBond]);
+        return stepOf(`Bond member ${members.indexOf(member)}`, payer, deposit, DEPOSIT_GAS, () =>
+          isBonded(signer),
+        );
+      });
+
+      return [approve, ...deposits];
+    },
   );
-  const deposits = members.map(({ signer, operator }, index) => {
-    const deposit = callOf(bonds, "deposit", [signer, operator, minimumBond]);
-    const payer = pays ? deployer : operator;
-    return stepOf(`Bond member ${index}`, payer, deposit, DEPOSIT_GAS, () => isBonded(signer));
-  });
-  return pays ? [approve, ...deposits] : deposits;
 };
 
 interface DemoInput {

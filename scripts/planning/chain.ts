@@ -1,6 +1,7 @@
-import { BrowserProvider, Network, computeAddress } from "ethers";
+import { BrowserProvider, Network, getAddress } from "ethers";
 import type { JsonRpcError, JsonRpcPayload, SigningKey } from "ethers";
 import { isCallsFault, isLimit, rejectionOf } from "../../committee/chain/meaning.ts";
+import { openEndpoint } from "../../committee/chain/endpoint.ts";
 import { ChainError } from "../../committee/chain/errors.ts";
 import { createGasWallet } from "../../committee/chain/gas-wallet.ts";
 import type { GasWallet } from "../../committee/chain/gas-wallet.ts";
@@ -12,7 +13,10 @@ import type { Rpc } from "../../committee/chain/rpc.ts";
 import { askChainId, openRpc } from "../../committee/commands/open-rpc.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { Clock } from "../../committee/lib/clock.ts";
+import { lowerHex } from "../../committee/lib/hex.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
+import { RemoteKey, addressOfKey } from "../../committee/lib/keys/keys.ts";
+import type { Key } from "../../committee/lib/keys/keys.ts";
 import { KeyError, loadSigningKey } from "../../committee/lib/keys/keystore.ts";
 import type { EventArchive } from "../events/archive.ts";
 import type { SearchBudget } from "../events/budget.ts";
@@ -38,6 +42,17 @@ export async function readKey(uri: string, passwordFile: string | undefined): Pr
     if (!(error instanceof KeyError) || error.code !== "PASSWORD_WRONG") throw error;
     throw new DeployError("The keystore of --key does not open with the password in --password-file.", error);
   }
+}
+
+/** A person may have to confirm each transaction there. */
+const SIGNER_TIMEOUT_MS = 300_000;
+
+/** Rejects unless the signer at this URL holds the key. */
+export async function openRemoteKey(address: string, url: string): Promise<Key> {
+  const key = new RemoteKey(lowerHex(address), openEndpoint(url, SIGNER_TIMEOUT_MS, { usesProxy: false }));
+  await key.assertHeld();
+
+  return key;
 }
 
 export interface DeploymentEvents {
@@ -109,13 +124,13 @@ const POLL_MS = [50, 100, 250, 500, 1_000] as const;
  * interrupted run left waiting.
  */
 export function createSender(
-  key: SigningKey,
+  key: Key,
   { chainId, rpc }: Pick<Chain, "chainId" | "rpc">,
   explain: (data: string) => string,
   clock: Clock = systemClock,
   onMined: (receipt: Receipt) => void = () => undefined,
 ): Sender {
-  const address = computeAddress(key);
+  const address = getAddress(addressOfKey(key));
   const ask = (method: string, params: readonly unknown[]) => rpc.send(method, params, FOREVER);
 
   const estimate = async (title: string, call: object): Promise<number> => {

@@ -43,15 +43,17 @@ writes member.json, which is public, for the DAO. With --keeper, it makes only t
 
 export const config = defineCommand({
   call: `${NODE} config`,
-  about: `Writes node.json. With --keys it is a member's, of a committee that is deployed, and each MEMBER is the member.json of
-another member. As long as the node has no seat, it says how to deposit the bond that the DAO asks for. For a gate without a
-pool, it works before the DAO's vote too.
+  about: `Writes node.json. With --keys it is a member's, also before its seat is live. A MEMBER is the member.json of another
+member, and needed only if the DAO's record does not say where that one can be reached.
+With --update it takes a new record, shows the difference, and keeps your endpoints, keys, ports and webhook.
 Without --keys it is for a node without a seat, which alerts on the pool that --deployment, --parameters, --pool or --deleverager
 names. With --keeper-key it also repays loans, and with --page it serves "My loan".`,
   options: {
     deployment: { value: FILE, about: "deployment.json, which npx breakwater deploy writes" },
     keys: { value: FOLDER, about: "the folder that the command keys has made for a member" },
-    rpc: { value: URLS, required: true, about: "endpoints of the chain, better two than one" },
+    rpc: { value: URLS, about: "endpoints of the chain, better two than one" },
+    "other-rpc": { value: URLS, about: "endpoints of the other chains that the DAO's own rules watch" },
+    update: { about: "updates the file of --out" },
     model: {
       value: FOLDER,
       about: "the folder of the member's model (default the one that the committee lists)",
@@ -69,22 +71,44 @@ names. With --keeper-key it also repays loans, and with --page it serves "My loa
     "keeper-key": { value: KEY_FILE, about: "without a seat: the keeper's keystore, or a file with its key" },
     webhook: { value: WEBHOOK, about: "where alerts are posted" },
     page: { value: SOCKET, about: "where the web app is served" },
-    out: { value: FILE, default: "node.json", about: "a new file" },
+    out: { value: FILE, default: "node.json", about: "a new file, unless it is updated" },
   },
-  words: "MEMBER...",
-  example:
-    "--deployment deployments/ethereum/deployment.json --keys keys --rpc https://one.example,https://two.example members/*.json",
+  words: "[MEMBER...]",
+  example: "--deployment deployment.json --keys keys --rpc https://one.example,https://two.example",
   read: (
-    { deployment, keys, rpc, model, out, "password-file": passwordFile, webhook, page, ...alone },
+    {
+      deployment,
+      keys,
+      rpc,
+      model,
+      out,
+      "password-file": passwordFile,
+      "other-rpc": otherRpc,
+      update,
+      webhook,
+      page,
+      ...alone
+    },
     members,
   ) => {
-    const shared = {
-      rpc,
+    const own = {
       out,
+      ...(otherRpc && { otherRpc }),
       ...(webhook && { webhook }),
       ...(page && { page }),
       ...(passwordFile && { passwordFile }),
     };
+    const [seatless] = Object.entries(alone).find(([, value]) => value !== undefined) ?? [];
+
+    if (update) {
+      if (deployment === undefined) throw new UsageError("--deployment is missing");
+      if (seatless !== undefined) throw new UsageError(`--update takes no --${seatless}`);
+
+      return { ...own, update: true as const, deployment, rpc, keys, model, members };
+    }
+
+    if (rpc === undefined) throw new UsageError("--rpc is missing");
+    const shared = { ...own, rpc };
     if (keys === undefined) {
       if (model !== undefined || members.length > 0) throw new UsageError("--keys is missing");
 
@@ -99,7 +123,6 @@ names. With --keeper-key it also repays loans, and with --page it serves "My loa
       return { ...shared, ...named, deployment, keeperKey };
     }
 
-    const [seatless] = Object.entries(alone).find(([, value]) => value !== undefined) ?? [];
     if (seatless !== undefined)
       throw new UsageError(`--${seatless} is for a node without a seat: leave it or --keys away`);
     if (deployment === undefined) throw new UsageError("--deployment is missing");
@@ -108,7 +131,10 @@ names. With --keeper-key it also repays loans, and with --page it serves "My loa
 });
 
 type ConfigInput = ReturnType<typeof config.read>;
-export type MemberSetup = Extract<ConfigInput, { readonly keys: string }>;
-export type SeatlessSetup = Exclude<ConfigInput, MemberSetup>;
+export type UpdateSetup = Extract<ConfigInput, { readonly update: true }>;
+export type MemberSetup = Extract<Exclude<ConfigInput, UpdateSetup>, { readonly keys: string }>;
+export type SeatlessSetup = Exclude<ConfigInput, MemberSetup | UpdateSetup>;
 
-export const isMemberSetup = (input: ConfigInput): input is MemberSetup => "keys" in input;
+export const isUpdate = (input: ConfigInput): input is UpdateSetup => "update" in input;
+
+export const isMemberSetup = (input: MemberSetup | SeatlessSetup): input is MemberSetup => "keys" in input;

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { basename, dirname, relative, resolve } from "node:path";
 import { z } from "zod";
 import { MULTICALL } from "../../chain/multicall.ts";
@@ -16,7 +15,8 @@ import { inspectKeyFile, readServedPool } from "../keeper.ts";
 import { readForm, refuse } from "../keys.ts";
 import { findChainId, probeMulticall, withRpc } from "../open-rpc.ts";
 import type { SeatlessSetup } from "./arguments.ts";
-import { writeConfig } from "./sections.ts";
+import { mergeConfig } from "./merge.ts";
+import { describeOtherChains, refuseExisting, writeConfig } from "./sections.ts";
 
 const TIMEOUT_MS = 10_000;
 
@@ -61,13 +61,14 @@ interface Source {
   /** Aave's, which names the pool of `assets`. */
   readonly provider?: { readonly address: Hex; readonly assets: object };
   readonly secondPrices?: object | undefined;
+  readonly ownRules?: readonly unknown[] | undefined;
   readonly deleverager?: Hex | undefined;
 }
 
 /** Writes node.json for a node without a seat. Resolves with what to do next. */
 export async function configureSeatless(input: SeatlessSetup): Promise<string> {
   const { rpc: rpcUrls, out, webhook, page } = input;
-  if (existsSync(out)) refuse(`${out} exists: give --out a new file, or move the old one away.`);
+  refuseExisting(out);
 
   const source = await readSource(input);
   const { chainId, multicall } = source;
@@ -76,12 +77,7 @@ export async function configureSeatless(input: SeatlessSetup): Promise<string> {
   if (key !== undefined && deleverager === undefined)
     refuse("A keeper needs a deleverager: add --deleverager.");
 
-  const chain = await probeMulticall({ chainId, rpcUrls, multicall }, TIMEOUT_MS);
-  const pools = await withRpc(
-    (rpc, signal) => readPools({ ...source, deleverager }, rpc, signal),
-    chain,
-    TIMEOUT_MS,
-  );
+  const pools = await findPools({ ...source, deleverager }, rpcUrls);
 
   const here = (path: string): string => relative(dirname(resolve(out)), resolve(path));
   const name = basename(out, ".json");
@@ -96,16 +92,38 @@ export async function configureSeatless(input: SeatlessSetup): Promise<string> {
     store: `${name}.sqlite`,
     pools,
     deleverager: deleverager && { address: deleverager, keeper: key && `${key.scheme}://${here(key.file)}` },
-    tripwires: { assets: source.secondPrices, webhook },
+    tripwires: { assets: source.secondPrices, own: source.ownRules, webhook },
   };
-  writeConfig(out, config);
+  writeConfig(out, mergeConfig(config, await describeOtherChains(input)));
 
   const alerts =
     webhook === undefined ? 'Alerts go to the log alone until "tripwires.webhook" is set.\n' : "";
   return `${out} is written, for a node without a seat.\n${alerts}Check it: npx breakwater doctor --config ${out}\n`;
 }
 
-async function readSource({ deployment, parameters, pool, rpc }: SeatlessSetup): Promise<Source> {
+/** What such a node takes from a record. */
+export async function decideSeatless(input: Pick<SeatlessSetup, "deployment" | "rpc">): Promise<object> {
+  const source = await readSource(input);
+  const { deleverager: address, secondPrices, ownRules } = source;
+
+  return {
+    pools: await findPools(source, input.rpc),
+    ...(address && { deleverager: { address } }),
+    tripwires: { ...(secondPrices && { assets: secondPrices }), own: ownRules },
+  };
+}
+
+async function findPools(source: Source, rpcUrls: readonly string[]): Promise<readonly object[]> {
+  const { chainId, multicall } = source;
+  const chain = await probeMulticall({ chainId, rpcUrls, multicall }, TIMEOUT_MS);
+
+  return withRpc((rpc, signal) => readPools(source, rpc, signal), chain, TIMEOUT_MS);
+}
+
+type SourceOptions = Pick<SeatlessSetup, "deployment" | "rpc"> &
+  Partial<Pick<SeatlessSetup, "parameters" | "pool">>;
+
+async function readSource({ deployment, parameters, pool, rpc }: SourceOptions): Promise<Source> {
   if (parameters !== undefined) return readParameters(parameters);
   if (deployment === undefined)
     return {
@@ -114,11 +132,18 @@ async function readSource({ deployment, parameters, pool, rpc }: SeatlessSetup):
       pools: pool === undefined ? [] : [{ pool: lowerHex(pool) }],
     };
 
-  const { chainId, multicall, pools = [], secondPrices, contracts } = readForm(deployment, deploymentSchema);
+  const {
+    chainId,
+    multicall,
+    pools = [],
+    secondPrices,
+    ownRules,
+    contracts,
+  } = readForm(deployment, deploymentSchema);
   const deleverager = contracts["Deleverager"]?.address;
   if (pools.length === 0 && deleverager === undefined)
     refuse(`${deployment} names no pool: give --parameters or --pool in its place.`);
-  return { chainId, multicall, pools, secondPrices, deleverager };
+  return { chainId, multicall, pools, secondPrices, ownRules, deleverager };
 }
 
 function readParameters(file: string): Source {

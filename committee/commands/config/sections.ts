@@ -1,72 +1,88 @@
-// The parts of a member's node.json that are the same with markets and without.
+// What writing a new node.json and updating one have in common.
 import { spawnSync } from "node:child_process";
-import { appendFileSync, existsSync, writeFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { parseConfig } from "../../config.ts";
 import { CONFIG_VERSION } from "../../config/migrate.ts";
-import type { Hex } from "../../lib/hex.ts";
-import { splitSocket } from "../../lib/schema.ts";
-import { MEMBER_FILE, PASSWORD_FILE, readMember, refuse } from "../keys.ts";
-import type { MemberSetup } from "./arguments.ts";
+import { PASSWORD_FILE, refuse } from "../keys.ts";
+import { findChainId } from "../open-rpc.ts";
 
-/** Blocks to wait before a snapshot, by chain id: docs/reference/node.md, "Home chains". */
-export const CONFIRMATIONS: Readonly<Partial<Record<number, number>>> = { 1: 1, 137: 2 };
+/** The first members keep the ledger: one is enough, and a second stands in for it. */
+export const keepsLedger = (member: number): boolean => member < 2;
 
-/** Reads the own member.json and the others', and refuses an `--out` that exists. */
-export function readMembers({ keys, members, out }: MemberSetup) {
-  const own = readMember(join(keys, MEMBER_FILE));
-  const others = members.map(readMember).filter(({ signer }) => signer !== own.signer);
-  if (existsSync(out)) refuse(`${out} exists: give --out a new file, or move the old one away.`);
-
-  return { own, others };
+export function refuseExisting(out: string): void {
+  if (existsSync(out))
+    refuse(`${out} exists: give --out a new file, or add --update to keep your part of it.`);
 }
 
 /** A path as a node.json at `out` names it. */
 export const relativeTo = (out: string, path: string): string =>
   relative(dirname(resolve(out)), resolve(path)) || ".";
 
-export function describeMember(
-  { keys, out, passwordFile, page, webhook }: MemberSetup,
-  { own, others }: ReturnType<typeof readMembers>,
-  findIndex: (signer: Hex) => number,
-) {
-  const member = findIndex(own.signer);
+interface KeyOptions {
+  readonly out: string;
+  readonly keys: string | undefined;
+  readonly passwordFile?: string | undefined;
+  readonly update?: true;
+}
+
+/** An update keeps the place of a password that is not beside the keys. */
+export function describeKeys({ keys, out, passwordFile, update }: KeyOptions): object {
+  const elsewhere = passwordFile !== undefined && { passwordFile: resolve(passwordFile) };
+  if (keys === undefined) return { ...elsewhere };
+
   const keyFile = (name: string): string => relativeTo(out, join(keys, name));
-  const { host, port } = splitSocket(own.address);
-  const isLocal = ["127.0.0.1", "localhost"].includes(host);
+  const isBeside = update !== true || existsSync(join(keys, PASSWORD_FILE));
 
   return {
-    name: `breakwater-${member}`,
-    member,
-    keys: {
-      report: `keystore://${keyFile("report.json")}`,
-      gas: `keystore://${keyFile("gas.json")}`,
-      transport: `file://${keyFile("transport.pem")}`,
-      passwordFile: passwordFile === undefined ? keyFile(PASSWORD_FILE) : resolve(passwordFile),
-    },
-    transport: {
-      listen: `${isLocal ? "127.0.0.1" : "0.0.0.0"}:${port}`,
-      peers: others.map(({ signer, address, publicKey }) => ({
-        member: findIndex(signer),
-        address,
-        publicKey,
-      })),
-    },
-    // No port is above 65535.
-    http: { listen: `127.0.0.1:${port < 65_000 ? port + 100 : port - 100}` },
-    ...(page !== undefined && { page: { listen: page } }),
-    ...(webhook !== undefined && { alerts: { webhook } }),
-    store: `breakwater-${member}.sqlite`,
+    report: `keystore://${keyFile("report.json")}`,
+    gas: `keystore://${keyFile("gas.json")}`,
+    transport: `file://${keyFile("transport.pem")}`,
+    ...(isBeside && { passwordFile: keyFile(PASSWORD_FILE) }),
+    ...elsewhere,
   };
 }
 
-/** Writes only what a node would accept. */
-export function writeConfig(out: string, sections: object): void {
-  const config = { version: CONFIG_VERSION, ...sections };
+/** Asks each endpoint of `--other-rpc` which chain it serves. */
+export async function describeOtherChains({
+  otherRpc,
+}: {
+  readonly otherRpc?: readonly string[];
+}): Promise<object> {
+  if (otherRpc === undefined) return {};
 
-  parseConfig(config, out);
-  writeFileSync(out, `${JSON.stringify(config, null, 2)}\n`, { flag: "wx", mode: 0o600 });
+  const ids = await Promise.all(otherRpc.map((url) => findChainId([url])));
+  const chains = [...new Set(ids)].map((chainId) => ({
+    chainId,
+    rpcUrls: otherRpc.filter((_, place) => ids[place] === chainId),
+  }));
+
+  return { tripwires: { chains } };
+}
+
+/** Only what a node would accept. */
+function formatConfig(out: string, sections: object): string {
+  const text = `${JSON.stringify({ version: CONFIG_VERSION, ...sections }, null, 2)}\n`;
+  parseConfig(JSON.parse(text), out);
+
+  return text;
+}
+
+export function writeConfig(out: string, sections: object): void {
+  writeFileSync(out, formatConfig(out, sections), { flag: "wx", mode: 0o600 });
   keepOutOfGit(out);
+}
+
+/** Writes into the same file, so that it keeps its owner. Returns the name of the copy that it makes first. */
+export function replaceConfig(out: string, sections: object): string {
+  const text = formatConfig(out, sections);
+  const copy = `${out.replace(/\.json$/, "")}.before.json`;
+
+  copyFileSync(out, copy);
+  keepOutOfGit(copy);
+  writeFileSync(out, text);
+
+  return copy;
 }
 
 /** The URLs of an endpoint and of a webhook are secrets. */

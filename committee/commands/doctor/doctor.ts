@@ -17,12 +17,17 @@ import { loadTransportKey, publicKeyOf } from "../../lib/keys/keystore.ts";
 import { silentLogger } from "../../lib/logger.ts";
 import { splitSocket } from "../../lib/schema.ts";
 import { membershipProblem, readRoster } from "../../chain/roster.ts";
+import type { Roster } from "../../chain/roster.ts";
+import type { Rpc } from "../../chain/rpc.ts";
+import { newestRound, readScores } from "../../consensus/oracle.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { WAITING_FOR_SEAT, isWaiting } from "../../node/seats.ts";
 import { Mesh } from "../../consensus/network/mesh.ts";
 import { openRpc } from "../open-rpc.ts";
 import { listActionsOfSeat } from "./actions.ts";
 import { diagnoseGasBill, diagnoseRequestBill } from "./bill.ts";
 import { beginExamination, moneyOf, say } from "./check.ts";
-import type { Check } from "./check.ts";
+import type { Check, Doctor } from "./check.ts";
 import { diagnoseDeleverager } from "./deleverager.ts";
 import { diagnoseFeeds } from "./feeds.ts";
 import { diagnoseHooks } from "./hooks.ts";
@@ -41,7 +46,7 @@ const PEER_TIMEOUT_MS = 3_000;
  */
 export async function diagnose(config: Config, sendsTestAlert = false): Promise<boolean> {
   const { check, isWell } = beginExamination();
-  const { chain, timing, member } = config;
+  const { chain, timing } = config;
   const { signal } = new AbortController();
   const { report, gas, transportKey } = await diagnoseKeys(config, check);
   const model = await check(
@@ -66,11 +71,7 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
   );
   const signer = report && addressOfKey(report);
   if (roster !== null && signer !== null && model !== null) {
-    const assertMember = () => {
-      const problem = membershipProblem(roster, member, signer, lowerHex(model.sha256));
-      if (problem !== null) throw new Error(problem);
-    };
-    await check("membership", assertMember, () => `member ${member} of the committee`);
+    await diagnoseMembership({ config, check }, roster, signer, lowerHex(model.sha256));
     await diagnoseFeeds({ config, rpc, model, signer, check }, signal);
   }
   await model?.close();
@@ -87,7 +88,12 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
     const ofSeat = await listActionsOfSeat({ config, rpc, roster }, signal);
     await diagnoseSending({ config, rpc, check }, [...ofSeat, ...ofKeeper], signal);
   }
-  await diagnosePeers(config, check);
+  const isLive =
+    roster !== null &&
+    signer !== null &&
+    !isWaiting(roster.members, signer) &&
+    (await hasReported(config, roster, rpc, signal));
+  await diagnosePeers(config, check, isLive ? roster.members.length : 0);
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
   rpc.close();
   return isWell();
@@ -106,8 +112,57 @@ export async function diagnoseKeys(config: Config | GateConfig, check: Check) {
   };
 }
 
-export async function diagnosePeers({ transport }: Config | GateConfig, check: Check): Promise<void> {
-  for (const peer of transport.peers) await check(`peer ${peer.member}`, () => reach(peer.address));
+export async function diagnoseMembership(
+  { config, check }: Pick<Doctor<Config | GateConfig>, "config" | "check">,
+  roster: Pick<Roster, "members">,
+  signer: Hex,
+  modelHash: Hex,
+): Promise<void> {
+  if (config.findsSeat === true && isWaiting(roster.members, signer))
+    return say(`WAIT  membership: ${WAITING_FOR_SEAT}`);
+
+  await check("membership", () => {
+    const problem = membershipProblem(roster, config.member, signer, modelHash);
+    if (problem !== null) throw new Error(problem);
+
+    return `member ${config.member} of the committee`;
+  });
+}
+
+async function hasReported(
+  { chain }: Config,
+  { markets }: Roster,
+  rpc: Rpc,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const read = async (): Promise<bigint> => {
+    const at = pinnedAt({ rpc, contracts: chain, signal }, await rpc.head(signal));
+
+    return newestRound(
+      await readScores(
+        chain.oracle,
+        markets.map(({ id }) => id),
+        at,
+      ),
+    );
+  };
+
+  return (await read().catch(() => 1n)) > 0n;
+}
+
+/** @param running So many members should be up. Before the first score, nobody has to be. */
+export async function diagnosePeers(
+  { transport }: Config | GateConfig,
+  check: Check,
+  running: number,
+): Promise<void> {
+  for (const { member, address } of transport.peers) {
+    const reaching = reach(address);
+    const failure = await reaching.then(() => null, messageOf);
+
+    if (failure === null || member < running) await check(`peer ${member}`, () => reaching);
+    else say(`WAIT  peer ${member}: ${failure}. Run this again once its operator has started it.`);
+  }
 }
 
 async function reach(address: string): Promise<string> {

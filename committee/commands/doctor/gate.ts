@@ -1,5 +1,4 @@
 import { pinnedAt } from "../../chain/chain-reader.ts";
-import { membershipProblem } from "../../chain/roster.ts";
 import type { GateConfig } from "../../config/gate.ts";
 import { addressOfKey } from "../../lib/keys/keys.ts";
 import type { Key } from "../../lib/keys/keys.ts";
@@ -11,7 +10,7 @@ import { listProposalActions } from "./actions.ts";
 import { diagnoseRequestBill } from "./bill.ts";
 import { beginExamination, moneyOf, say } from "./check.ts";
 import type { Doctor } from "./check.ts";
-import { diagnoseKeys, diagnoseMachine, diagnosePeers } from "./doctor.ts";
+import { diagnoseKeys, diagnoseMachine, diagnoseMembership, diagnosePeers } from "./doctor.ts";
 import { diagnoseProposals } from "./proposals.ts";
 import { diagnoseChain } from "./seatless.ts";
 import { diagnoseSending } from "./sending.ts";
@@ -36,7 +35,8 @@ export async function diagnoseGate(config: GateConfig, sendsTestAlert = false): 
     rpc.close();
   }
 
-  await diagnosePeers(config, check);
+  // A gate may go months without a score, so nothing tells whether the others should be up.
+  await diagnosePeers(config, check, 0);
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
   return isWell();
 }
@@ -47,7 +47,7 @@ async function diagnoseSeat(
   signal: AbortSignal,
 ): Promise<void> {
   const { config, rpc, check } = doctor;
-  const { chain, proposals, member, transport } = config;
+  const { chain, proposals, transport } = config;
 
   const readRoster = async (): Promise<ProposalTerms["roster"]> => {
     const at = pinnedAt({ rpc, contracts: chain, signal }, await rpc.head(signal));
@@ -60,14 +60,8 @@ async function diagnoseSeat(
   );
   if (roster === null) return;
 
-  if (report !== null && roster.members.length > 0) {
-    await check("membership", () => {
-      const problem = membershipProblem(roster, member, addressOfKey(report), RULES_HASH);
-      if (problem !== null) throw new Error(problem);
-
-      return `member ${member} of the committee`;
-    });
-  }
+  if (report !== null && roster.members.length > 0)
+    await diagnoseMembership(doctor, roster, addressOfKey(report), RULES_HASH);
 
   await diagnoseProposals(doctor, signal);
   await diagnoseSending(doctor, listProposalActions(proposals, transport.peers.length + 1), signal);

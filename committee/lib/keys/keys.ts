@@ -137,7 +137,7 @@ export class RemoteKey {
     } catch (error) {
       signal.throwIfAborted();
       const why = messageOf(error).replace(/\.?$/, ".");
-      const failure = `The remote signer ${hostOf(this.#signer.url)} does not sign for ${this.address}: ${why} Check the signer and "keys.signer".`;
+      const failure = `The remote signer ${hostOf(this.#signer.url)} does not sign for ${this.address}: ${why} Check the signer, and its URL in "keys.signer" or --signer.`;
       // A signer that was only out of reach is well again as soon as it answers.
       const isAway = error instanceof BreakwaterError && error.code !== "RPC_REFUSED";
       this.#failures.set(isAway ? "listing" : kind, failure);

@@ -7,7 +7,7 @@ import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { percent, trueOf } from "../../../committee/lib/words.ts";
 import { assignModels, readMemberFiles } from "../../deploy/members.ts";
-import { PANEL_FEEDS } from "../../../committee/commands/config/member.ts";
+import { PANEL_FEEDS } from "../../../committee/commands/config/decided.ts";
 import { hasCode, openChain } from "../../command-line/chain.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { HOUR_S } from "../../market-data/hours.ts";

@@ -1,6 +1,6 @@
 // What a draft says of each asset's tripwires: what they hold it against, and whether they act.
 import { getAddress } from "ethers";
-import { PANEL_FEEDS } from "../../../committee/commands/config/member.ts";
+import { PANEL_FEEDS } from "../../../committee/commands/config/decided.ts";
 import { LEAST_REFERENCES } from "../../../committee/jobs/tripwires/caution.ts";
 import { chooseModes, countReferences } from "../../../committee/jobs/tripwires/modes.ts";
 import { trueOf } from "../../../committee/lib/words.ts";

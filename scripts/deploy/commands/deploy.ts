@@ -1,8 +1,9 @@
-import { computeAddress } from "ethers";
-import type { SigningKey } from "ethers";
+import { getAddress } from "ethers";
 import { lowerHex } from "../../../committee/lib/hex.ts";
+import { addressOfKey } from "../../../committee/lib/keys/keys.ts";
+import type { Key } from "../../../committee/lib/keys/keys.ts";
 import { keepTalking, print } from "../../command-line/terminal.ts";
-import { DeployError, readKey } from "../../planning/chain.ts";
+import { DeployError, openRemoteKey, readKey } from "../../planning/chain.ts";
 import { createBudget } from "../engine/events.ts";
 import { runTarget } from "../engine/run.ts";
 import type { Target } from "../engine/target.ts";
@@ -24,7 +25,8 @@ import { openDeployment } from "../targets/pool/open.ts";
 import type { OpenDeployment } from "../targets/pool/open.ts";
 import { ParametersError, horizonProblem } from "../../planning/parameters.ts";
 
-type Options = Omit<InputOf<typeof deployCommand>, "requests" | "network"> & {
+type Options = Omit<InputOf<typeof deployCommand>, "requests" | "network" | "signer"> & {
+  readonly signer?: string | undefined;
   readonly requests?: number | undefined;
   readonly network?: string | undefined;
 };
@@ -62,14 +64,16 @@ export async function main(args: Options): Promise<void> {
   await keepTalking(() => deploy({ ...args, rpc }, key));
 }
 
-async function findKey({ key, network, from, send, ...args }: Options): Promise<SigningKey | undefined> {
+async function findKey({ key, network, from, send, ...args }: Options): Promise<Key | undefined> {
+  if (key !== undefined && args.signer !== undefined)
+    return openRemoteKey(key.replace("signer://", ""), args.signer);
   if (key !== undefined) return readKey(key, args["password-file"]);
 
   return network !== undefined && (send || from === undefined) ? readNetworkKey(network) : undefined;
 }
 
-async function deploy(args: Options, key: SigningKey | undefined): Promise<void> {
-  const signer = key && computeAddress(key);
+async function deploy(args: Options, key: Key | undefined): Promise<void> {
+  const signer = key && getAddress(addressOfKey(key));
   if (signer !== undefined && args.from !== undefined && lowerHex(args.from) !== lowerHex(signer)) {
     throw new DeployError(
       `--from names ${args.from}, and --key is the key of ${signer}: leave one of the two away.`,

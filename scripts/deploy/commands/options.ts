@@ -20,6 +20,18 @@ const ADDRESSES: ValueKind<readonly string[]> = {
   },
 };
 
+const KEY_OR_SIGNER: ValueKind<string> = {
+  ...KEY,
+  expected: `${KEY.expected}, or signer://ADDRESS`,
+  parse: (words) =>
+    words.startsWith("signer://") ? ADDRESS.parse(words.replace("signer://", "")) && words : KEY.parse(words),
+};
+
+const SIGNER_URL: ValueKind<string> = {
+  ...text("URL", "an http:// or https:// URL", /^https?:\/\/\S+$/),
+  isSecret: true,
+};
+
 const parameters = {
   about: "reviewed parameters, such as deployments/parameters/ethereum.json",
   value: text("FILE", "a file of parameters"),
@@ -61,16 +73,26 @@ stands. What takes rights that the deployer lacks is written as a proposal. depl
     rpc,
     network,
     key: {
-      about: "who deploys and pays: keystore://FILE or file://FILE (default: the first account of --network)",
-      value: KEY,
+      about:
+        "who deploys and pays: keystore://FILE, file://FILE or signer://ADDRESS (default: the first account of --network)",
+      value: KEY_OR_SIGNER,
     },
     "password-file": passwordFile,
+    signer: { about: "the remote signer that holds the key of signer://ADDRESS", value: SIGNER_URL },
     from: { about: "plans for this deployer without its key", value: ADDRESS },
     send: { about: "carries the plan out" },
     requests,
   },
   example: "--parameters deployments/parameters/ethereum.json --rpc https://… --key keystore://deployer.json",
-  read: (values) => refuseTwoEndpoints(values),
+  read(values) {
+    const isRemote = values.key?.startsWith("signer://") === true;
+    if (isRemote && values.signer === undefined)
+      throw new UsageError("--key names a remote key: add --signer with the signer's URL");
+    if (!isRemote && values.signer !== undefined)
+      throw new UsageError("--signer needs --key signer://ADDRESS");
+
+    return refuseTwoEndpoints(values);
+  },
 });
 
 export const draftCommand = defineCommand({

@@ -1,13 +1,16 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Interface } from "ethers";
-import type { ParamType } from "ethers";
+import { Interface, ZeroAddress } from "ethers";
+import type { ParamType, Result, TransactionDescription } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { GAS, NoSimulation, openRun } from "../../../committee/proposals/simulation/run.ts";
 import type { Payload } from "../../../committee/proposals/simulation/run.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { orNull } from "../../planning/listings.ts";
+import { tokenAbi } from "../../../committee/lib/token.ts";
+import { describePolicy } from "./policy-words.ts";
+import type { PolicyAsset } from "./policy-words.ts";
+import { answerOf, orNull } from "../../planning/listings.ts";
 import { DeployError } from "../../planning/chain.ts";
 import type { Chain } from "../../planning/chain.ts";
 import { findGovernorOf, readForms } from "./governor-calldata.ts";
@@ -52,19 +55,70 @@ const namesIn = ({ contracts }: Plan, others: Others): Names => {
   return names;
 };
 
+/** Its address stands in for a symbol that is no plain word. */
+async function readPolicyAsset(plan: Plan, address: string): Promise<PolicyAsset> {
+  const token = tokenAbi.at(address);
+  const [symbol, decimals] = await Promise.all([
+    answerOf(plan, token.symbol()),
+    answerOf(plan, token.decimals()),
+  ]);
+
+  return {
+    name: symbol !== null && /^[\w.+-]{1,20}$/.test(symbol) ? symbol : address,
+    decimals: decimals === null || decimals > 36n ? null : Number(decimals),
+  };
+}
+
+/** Undefined for any other call. */
+async function describeNewPolicy(plan: Plan, contract: string, call: TransactionDescription, names: Names) {
+  const [subject, policy] = call.args as unknown as [string, Result];
+  const type = call.fragment.inputs[1];
+  if (call.name !== "setPolicy" || !type?.isTuple()) return undefined;
+
+  const { asset = subject, target, adapter } = policy.toObject() as Partial<Record<string, string>>;
+  const named =
+    asset === ZeroAddress ? { name: "the pool", decimals: null } : await readPolicyAsset(plan, asset);
+  const sentences = describePolicy(contract, policy, named);
+  const where =
+    adapter === undefined ? "" : ` in ${nameOf(target, names)}, through ${nameOf(adapter, names)}`;
+
+  return (
+    sentences && [`${contract}.setPolicy for ${named.name}${where}:`, ...sentences.map((one) => `  ${one}`)]
+  );
+}
+
 /** A call in words, with the calls that a timelock's batch makes below it. */
-const describeCall = (to: string, data: string, names: Names, indent: string): readonly string[] => {
+async function describeCall({ to, data }: Call, plan: Plan, names: Names): Promise<readonly string[]> {
   const target = names.get(to);
   const call = target?.abi.parseTransaction({ data }) ?? null;
-  if (target === undefined || call === null) return [`${indent}${to} ${data}`];
+  if (target === undefined || call === null) return [`${to} ${data}`];
+
   if (call.name === "executeBatch" || call.name === "scheduleBatch") {
     const [targets, , payloads] = call.args as unknown as [string[], bigint[], string[]];
-    const inner = targets.flatMap((one, i) => describeCall(one, payloads[i] ?? "0x", names, `${indent}  `));
-    return [`${indent}${target.name}.${call.name}, which calls`, ...inner];
+    const inner = [...targets].map((one, i) =>
+      describeCall({ to: one, data: payloads[i] ?? "0x" }, plan, names),
+    );
+
+    return [
+      `${target.name}.${call.name}, which calls`,
+      ...(await Promise.all(inner)).flat().map((line) => `  ${line}`),
+    ];
   }
+
   const words = call.fragment.inputs.map((type, i) => `${type.name}: ${show(call.args[i], type, names)}`);
-  return [`${indent}${target.name}.${call.name}(${words.join(", ")})`];
-};
+
+  return (
+    (await describeNewPolicy(plan, target.name, call, names)) ?? [
+      `${target.name}.${call.name}(${words.join(", ")})`,
+    ]
+  );
+}
+
+function nameOf(value: unknown, names: Names): string {
+  const name = names.get(String(value))?.name;
+
+  return name === undefined ? String(value) : `${String(value)} (${name})`;
+}
 
 const show = (value: unknown, type: ParamType, names: Names): string => {
   const parts = value as readonly unknown[];
@@ -73,8 +127,7 @@ const show = (value: unknown, type: ParamType, names: Names): string => {
   if (components !== null) {
     return `{${components.map((field, i) => `${field.name}: ${show(parts[i], field, names)}`).join(", ")}}`;
   }
-  const name = names.get(String(value))?.name;
-  return name === undefined ? String(value) : `${String(value)} (${name})`;
+  return nameOf(value, names);
 };
 
 /** Of Aave's governance v3. An action is a plain call by the executor of level 1, with its selector in `callData`. */
@@ -196,10 +249,9 @@ export const writeProposal = async (folder: string, input: ProposalInput): Promi
     ...(delay === null ? {} : { timelock: { scheduleBatch, executeBatch } }),
   };
   const names = namesIn(plan, others);
+  const told = await Promise.all(steps.map((step) => describeCall(step, plan, names)));
   const lines = steps.map((step, i) =>
-    [`${i + 1}. ${describeStep(step)}.`, "", ...describeCall(step.to, step.data, names, "       ")].join(
-      "\n",
-    ),
+    [`${i + 1}. ${describeStep(step)}.`, "", ...(told[i] ?? []).map((line) => `       ${line}`)].join("\n"),
   );
   const tried = await rehearse(steps, executor, chain, explainWith(plan), input.governor);
   const heading = description.includes("\n") ? "## The calls\n\n" : "";

@@ -1,10 +1,11 @@
 // The one loop of every deployment: simulate, show, record, send, wait for finality, and look again.
-import { Wallet } from "ethers";
-import type { Signer, SigningKey } from "ethers";
+import type { Signer } from "ethers";
+import type { Key } from "../../../committee/lib/keys/keys.ts";
 import { print } from "../../command-line/terminal.ts";
 import { DeployError, createSender } from "../../planning/chain.ts";
 import { isLocal, readFinalBlock, waitForFinality } from "./finality.ts";
 import { ensureCreate2Factory } from "../../planning/create2-factory.ts";
+import { KeySigner } from "../../planning/key-signer.ts";
 import { carryOut, isSameCall, openSteps } from "../../planning/plan.ts";
 import type { Plan, Sender, Step } from "../../planning/plan.ts";
 import { describeSimulation, simulate } from "./proposal.ts";
@@ -141,10 +142,10 @@ function refuseGaps({ chain }: Target): void {
 }
 
 /** Shows the plan, and with a key carries out what that key may. Ends with what others have to do. */
-export async function runTarget(first: Target, key: SigningKey | undefined): Promise<void> {
+export async function runTarget(first: Target, key: Key | undefined): Promise<void> {
   const { chain } = first;
   const account = key && {
-    payer: new Wallet(key, chain.provider),
+    payer: new KeySigner(key, chain.provider),
     createSender: (plan: Plan) => createSender(key, chain, explainWith(plan)),
   };
   let shownKind: Target["kind"] | undefined;

@@ -158,7 +158,7 @@ export const handOverSteps = (
       async () => (await provider.getACLAdmin()) === timelock,
     ),
     step(
-      "Give Aave's address book to the timelock",
+      "Give the timelock the right to upgrade the pool, with Aave's addresses provider",
       callOf(provider, "transferOwnership", [timelock]),
       async () => (await provider.owner()) === timelock,
     ),

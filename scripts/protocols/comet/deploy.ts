@@ -233,7 +233,7 @@ function admissionSteps(plan: Plan, market: Market, adapter: string): readonly S
     grantOf(
       [
         "Admit the collateral adapter as market admin",
-        "the steward changes borrow factors and supply caps within its policies",
+        "the steward changes borrow factors and supply caps within its policies. For that, the adapter gets the right to upgrade the market to what Compound's factory builds",
       ],
       admin,
       ABI.at(addressOf(admins)).setAdmission(adapter, true),

@@ -12,7 +12,7 @@ import { listBindings } from "../pool/configuration.ts";
 import { eventHashOf } from "../pool/market-event.ts";
 import { gatherEvidence } from "./model-evidence.ts";
 import { describeSeating, describeTrial } from "./model-proposals.ts";
-import type { Seating } from "./model-proposals.ts";
+import { warnOfLostQuorum } from "./quorum.ts";
 import { addressOf, callOf } from "../../../planning/plan.ts";
 import type { Call, StepKind } from "../../../planning/plan.ts";
 import type { Batch } from "../../../planning/timelock.ts";
@@ -129,10 +129,15 @@ async function committeeChanges({
     reviewed,
     isSame ? [] : await committee.weights(),
   );
-  return { later, batches: batches.map((batch) => ({ ...batch, description })) };
+  const warnings = isSame ? [] : warnOfLostQuorum(live.members, members, faults);
+
+  return {
+    later: warnings,
+    batches: batches.map((batch) => ({ ...batch, description: [description, ...warnings].join("\n\n") })),
+  };
 }
 
-async function readSeating(committee: Committee): Promise<Seating> {
+async function readSeating(committee: Committee) {
   const [seats, faults, minModels, minOperators] = await committee.configuration();
   const weights = await committee.baseWeights();
   const members = seats.map(({ signer, operator, modelHash }, i) => ({

@@ -2,6 +2,7 @@ import { print } from "../../../command-line/terminal.ts";
 import { showDifferences } from "../../engine/show.ts";
 import type { Target } from "../../engine/target.ts";
 import { listSeats } from "../../members.ts";
+import { warnOfLostQuorum } from "../change/quorum.ts";
 import { describeMemberRequests } from "../pool/bill.ts";
 import { DeployError } from "../../../planning/chain.ts";
 import { checkGate, findVotedCalls } from "./check.ts";
@@ -43,6 +44,8 @@ export function toGateTarget(gate: GateDeployment): Target {
 
       // Before the first vote everything differs, and that is no news.
       if ((await gate.committee.memberCount()) > 0n) await showDifferences(checkGate(gate));
+      const [seated] = await gate.committee.configuration();
+      warnOfLostQuorum([...seated], reviewed.committee.members, reviewed.committee.faults).forEach(print);
       print(
         `${folder}/deployment.json has the addresses, from which npx breakwater config writes each member's node.json.`,
       );

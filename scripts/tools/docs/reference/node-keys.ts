@@ -22,7 +22,11 @@ export const NODE_KEYS: Keys = {
   "keys.signer":
     "The URL of [a remote signer](operators.md#remote-signer), for keys that are written as `signer://ADDRESS`.",
   "transport.listen": "The host and port for peers. Members with a lower index connect to it.",
+  findsSeat:
+    "Whether the node takes its index from the committee, and waits if it has no seat yet. Otherwise it refuses to start.",
   "transport.peers.member": "A peer's member index. List every other member once.",
+  "transport.peers.signer":
+    "The address of the peer's report key. With `findsSeat`, the peer then has the index that the committee gives it.",
   "transport.peers.address": "The peer's host and port.",
   "transport.peers.publicKey": "The peer's public transport key: `0x` and 32 bytes.",
   "chain.chainId": "The chain that every endpoint must serve.",
