@@ -93,7 +93,7 @@ export class PriceVerdicts {
     const limits = watcher.plan.limitsOf(asset);
     const least = Math.min(limits.gapBps, limits.stuckBps) / 100_00;
     const series = watcher.seriesOf(asset, "price-gap");
-    const last = series.at(-1) ?? { at: 0 };
+    const last: Reading = series.at(-1) ?? { at: 0 };
     const { at, price = NaN } = last;
 
     // A feed that a bound holds back proves nothing about the pool's price.
