@@ -194,8 +194,10 @@ describe("A new node", () => {
       ]);
       expect([member, chain.chainId, feeds.panel]).to.deep.equal([3, BASE, { BTC: BTC_ON_BASE, ETH }]);
       expect(keys.report).to.equal(`keystore://${at("keys/report.json")}`);
-      const { address, publicKey } = read("other/member.json");
-      expect(transport.peers).to.deep.equal([{ member: 0, address, publicKey }]);
+      const { address, publicKey, signer } = read("other/member.json");
+      expect(transport.peers).to.deep.equal([
+        { member: 0, signer: signer.toLowerCase(), address, publicKey },
+      ]);
     });
 
     it("gets none with a model that is not there, or over an older one", async () => {
