@@ -16,6 +16,7 @@ describe("npx breakwater deploy with holds", function () {
   this.bail(true);
   let server: Awaited<ReturnType<typeof serveRpc>>;
   let trial: Awaited<ReturnType<typeof aTrial>>;
+  let lastProposal: Calls["calls"] = [];
 
   /** Passes each proposal and waits out each delay, until nothing is left to do. */
   async function deployWith(holds: object | undefined): Promise<void> {
@@ -29,6 +30,7 @@ describe("npx breakwater deploy with holds", function () {
 
       if (!said.includes("waits in the timelock")) {
         const { calls } = trial.read("deployments/trial/proposal/calls.json") as Calls;
+        lastProposal = calls;
         for (const { to, data } of calls) await dao.sendTransaction({ to, data });
       }
       await networkHelpers.time.increase(trial.reviewed.timelock.minDelay);
@@ -71,6 +73,20 @@ describe("npx breakwater deploy with holds", function () {
     await deployWith({ hoursPerWeek: 3 });
 
     expect(await (await readLiveAdapter()).holdBudget()).to.equal(3 * 3_600);
+  });
+
+  it("begins the proposal that replaces the guardian with the check that no hold stands", async () => {
+    const { contracts } = trial.read("deployments/trial/deployment.json") as DeploymentRecord;
+    const former = await readLiveAdapter();
+    trial.edit((file) => (file.replaces = [contracts["PauseGuardian"]!.address]));
+    await deployWith({ hoursPerWeek: 3 });
+    trial.edit((file) => delete file.replaces);
+
+    expect(lastProposal[0]).to.include({
+      to: former.target,
+      data: former.interface.encodeFunctionData("requireNoHold"),
+    });
+    expect((await readLiveAdapter()).target).not.to.equal(former.target);
   });
 
   it("takes them away", async () => {

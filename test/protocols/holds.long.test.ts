@@ -227,6 +227,12 @@ describeRows("A wrong price under a freeze and a hold", (open, name) => {
     expect(added.map(({ title }) => title).join()).to.contain("Liquidations");
     expect(added.filter(({ ending }) => !ending.sentence.includes("hold"))).to.deep.equal([]);
     expect(listLines(now)).to.deep.equal(listLines(before));
+
+    if (name !== "comet") return;
+    await pool.setHeldSwitch!(false);
+    expect((await timeline.read()).restrictions!.map(({ title }) => title).join()).not.to.contain(
+      "Liquidations",
+    );
   });
 
   it("makes a proposal that takes the adapter's rights fail, until it has ended", async () => {

@@ -97,7 +97,8 @@ async function readStake(balance: Balance, priced: readonly Priced[], question: 
     usd: balance.usd,
     isStopped: isDisabled || frozen + paused > 0n,
     isPaused: paused > 0n,
-    isInGrace: Number(graceUntil) >= time,
+    // The last hour of a grace period is the keepers' (D6).
+    isInGrace: Number(graceUntil) > time + 3_600,
   };
 }
 

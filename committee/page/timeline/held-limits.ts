@@ -12,6 +12,8 @@ export type HeldLimit = Pick<SetSwitch, "asset" | "setting"> & {
   readonly pool: Hex;
   readonly ending: string;
   readonly isHeld: true;
+  /** Set where no switch of the pool shows it. */
+  readonly isGrace?: true;
 };
 
 const ENDING =
@@ -25,7 +27,7 @@ export async function readHeldLimits(
   const switches = PROTOCOLS[protocol].controls?.holdSwitches;
   if (switches === undefined) return [];
 
-  const readOne = async (adapter: Hex): Promise<Pick<SetSwitch, "asset" | "setting">[]> => {
+  const readOne = async (adapter: Hex): Promise<Pick<HeldLimit, "asset" | "setting" | "isGrace">[]> => {
     const { holds, held } = await readAdapter(adapter, at);
     if (holds.length === 0) return [];
 
@@ -40,7 +42,7 @@ export async function readHeldLimits(
 
     return [
       ...(await Promise.all(named)).flat(),
-      ...(hasGrace ? [{ asset: pool, setting: "liquidation-off" } as const] : []),
+      ...(hasGrace ? [{ asset: pool, setting: "liquidation-off", isGrace: true } as const] : []),
     ];
   };
 

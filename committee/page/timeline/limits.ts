@@ -32,6 +32,8 @@ type Limit = (SetSwitch | LoweredParameter) & {
 
 export type NamedLimit = Limit & { readonly name: string };
 
+const keyOf = ({ pool, asset, setting }: Limit): string => `${pool} ${asset} ${setting}`;
+
 /** Of IPauseGuardian.Reason. */
 const GUARDIAN_ADAPTER_FAILED = 10n;
 
@@ -62,12 +64,11 @@ export async function readLimits(
     ({ pool, asset }) =>
       !ofPools.some((one) => one.pool === pool && [asset, pool].includes(one.asset) && !one.mayBeUsual),
   );
-  const distinct = new Map(
-    [...rungs, ...ofPools, ...ofHolds, ...ofSteward].map((one) => [
-      `${one.pool} ${one.asset} ${one.setting}`,
-      one,
-    ]),
+  // The pool says which switches are set, because an admin may have opened a hold's.
+  const held = ofHolds.filter(
+    (one) => one.isGrace === true || ofPools.some((other) => keyOf(other) === keyOf(one)),
   );
+  const distinct = new Map([...rungs, ...ofPools, ...held, ...ofSteward].map((one) => [keyOf(one), one]));
 
   return Promise.all(
     [...distinct.values()].map(async (one) => ({ ...one, ...(await lookups.name(one.pool, one.asset, at)) })),

@@ -23,6 +23,17 @@ describe("A loan's protection, as /api/loan gives it", function () {
   const read = async (who?: string) => (await readPool(who)).protection!;
   const obstacles = async () => spellObstacles((await read()).obstacles);
 
+  it("D6 names a grace period only while the contract keeps keepers waiting", async () => {
+    await kept.protect();
+    const giveGrace = kept.aave.configurator["setReservePause(address,bool,uint40)"];
+
+    await giveGrace(kept.tokens.WETH, false, 3_000);
+    expect((await obstacles()).join()).not.to.contain("GracePeriod");
+
+    await giveGrace(kept.tokens.WETH, false, 4_000);
+    expect((await obstacles()).join()).to.contain("GracePeriod");
+  });
+
   it("gives the price at which the contract begins at today's score, and what it then takes", async () => {
     await kept.setScore(40_00);
     const { terms, offer } = await read();

@@ -32,7 +32,8 @@ interface Proof {
   readonly price: number;
   readonly higherUsd: number;
   readonly since: number;
-  readonly sizeSince: number;
+  /** An error that has grown from this by a threshold is a new one. */
+  readonly leastSize: number;
   readonly lastAt: number;
 }
 
@@ -52,7 +53,7 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
   return (reference - nearest) / Math.max(reference, nearest);
 }
 
-/** Undefined unless the pool's price has jumped, and no source has worked since. */
+/** Undefined unless the pool's price has jumped, and no source has worked at about its present level since. */
 function findUncheckedJump(
   series: readonly Reading[],
   trips: readonly Finding[],
@@ -65,12 +66,15 @@ function findUncheckedJump(
   const { at = NaN, fromPrice } = trip
     ? { at: trip.evidence[0]?.at, fromPrice: trip.expected }
     : (past.jump ?? {});
-  if (fromPrice === undefined) return undefined;
+  const { at: now = 0, price = NaN } = series.at(-1) ?? {};
+  // The readings reach back no further, so they could not show that a source has confirmed an older jump.
+  if (fromPrice === undefined || now - at > LONGEST_ERROR_SECONDS) return undefined;
 
-  const isChecked = series.some((one) => one.at > at && !Number.isNaN(marketOf(one, limits)));
+  const isNear = ({ price: then = NaN }: Reading): boolean => Math.max(then / price, price / then) < 1.5;
+  const isChecked = series.some((one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)));
   const hasFallen = trip ? trip.found < trip.expected : past.jump?.hasFallen === true;
 
-  return isChecked ? undefined : { at, fromPrice, hasFallen };
+  return isChecked ? undefined : { fromPrice, hasFallen };
 }
 
 /** Of one pool. */
@@ -121,12 +125,11 @@ export class PriceVerdicts {
 
     if (leap !== undefined || isWrong) {
       const size = Math.abs(error) || 0;
-      const goesOn = isSame && size < earlier.sizeSince + limits.gapBps / 100_00;
-      const { since, sizeSince } = goesOn
-        ? earlier
-        : { since: earlier ? at : (jump?.at ?? at), sizeSince: size };
+      const goesOn = isSame && size < earlier.leastSize + limits.gapBps / 100_00;
+      const since = goesOn ? earlier.since : at;
+      const leastSize = goesOn ? Math.min(size, earlier.leastSize) : size;
       const higherUsd = Math.max(price, referenceOf(last) || 0);
-      this.#proofs.set(asset, { isTooLow, price, higherUsd, since, sizeSince, lastAt: at });
+      this.#proofs.set(asset, { isTooLow, price, higherUsd, since, leastSize, lastAt: at });
 
       return isTooLow ? "too low" : "too high";
     }

@@ -183,16 +183,21 @@ async function listHookTakeover(
   });
 
   const formerAdapters = new Set(hooks.map((id) => findAdapter(standing.breakwater, id)));
-  const revocations = [...formerAdapters].flatMap((adapter) =>
-    requireNoHold(plan, adapter, breakwater.protocol.listRevocations?.(adapter) ?? []),
+  const revocations = [...formerAdapters].flatMap(
+    (adapter) => breakwater.protocol.listRevocations?.(adapter) ?? [],
   );
 
-  return [
+  const steps = [
     ...grants,
     ...listAdapterTakeover(replacing, replacement),
     ...(await Promise.all(takeovers)),
     ...revocations,
   ];
+
+  // The check comes first, because a takeover disables the old guardian, and that lets anybody end its holds.
+  return hooks.includes("PauseGuardian")
+    ? requireNoHold(plan, findAdapter(standing.breakwater, "PauseGuardian"), steps)
+    : steps;
 }
 
 /** The installer's open calls, which belong into one transaction. */

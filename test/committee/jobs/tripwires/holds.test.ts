@@ -124,6 +124,23 @@ describe("The verdict on a price, by which members sign holds", () => {
     ]);
   });
 
+  it("L6 takes an error that has shrunk and grown again for a new one", () => {
+    const verdicts = new PriceVerdicts();
+    const wide = { price: 250, market: 100 };
+    judge(
+      [
+        { price: 200, market: 200 },
+        wide,
+        { price: 109, market: 100, minutes: 1_500 },
+        { price: 109, market: 40 },
+      ],
+      {},
+      verdicts,
+    );
+
+    expect(verdicts.isOld(ASSET)).to.equal(false);
+  });
+
   it("L6 holds a collapse only if the market clearly denies it, or no source has worked since", () => {
     const judgeCollapse = (...after: Stretch[]) =>
       judge([calm, ...after], { jump: { at: 660, fromPrice: 100, hasFallen: true } }).at(-1);
@@ -132,8 +149,9 @@ describe("The verdict on a price, by which members sign holds", () => {
       judgeCollapse({ price: 5, market: 4.6 }),
       judgeCollapse({ price: 5, market: 5 }, { price: 5, minutes: 120 }),
       judgeCollapse({ price: 5, market: 100 }),
-      judgeCollapse({ price: 5, minutes: 120 }),
-    ]).to.deep.equal(["unknown", "unknown", "too low", "too low"]);
+      judgeCollapse({ price: 5, market: 5 }, { price: 5, minutes: 1_600 }),
+      ...[3, 55, 120].map((minutes) => judgeCollapse({ price: 5, minutes })),
+    ]).to.deep.equal(["unknown", "unknown", "too low", "unknown", "too low", "too low", "too low"]);
   });
 
   it("L6 never contradicts a working source, and never calls a price right without one, on any path", () => {
