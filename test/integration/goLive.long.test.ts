@@ -9,6 +9,7 @@ import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import type { RpcServer } from "../../scripts/local-chain/rpc.ts";
 import { anOperator } from "../fixtures/anOperator.ts";
 import type { Operator } from "../fixtures/anOperator.ts";
+import { aRemoteSigner } from "../fixtures/aRemoteSigner.ts";
 import { FILE, KEYS, aTrial } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 
@@ -23,6 +24,8 @@ interface DeploymentRecord {
 
 describe("Going live with four operators", function () {
   this.timeout(900_000);
+  // Each test goes on from where the one before has ended.
+  this.bail(true);
   let connection: NetworkConnection;
   let server: RpcServer;
   let dao: Awaited<ReturnType<typeof aTrial>>;
@@ -120,8 +123,8 @@ describe("Going live with four operators", function () {
     await seat(operators);
     await dao.deploy("deployer");
     const proposal = readFileSync(join(dao.folder, "deployments/trial/proposal/proposal.md"), "utf8");
-    const remoteKey = ["--key", `signer://${computeAddress(KEYS.dao)}`, "--signer", dao.url];
-    await dao.run("deploy", "--parameters", FILE, ...remoteKey, "--send");
+    const signer = await aRemoteSigner(KEYS.dao, SEPOLIA);
+    await dao.run("deploy", "--parameters", FILE, ...signer.options, "--send").finally(signer.close);
     expect(await dao.check()).to.contain("Everything is live as it was reviewed.");
     expect(proposal)
       .to.match(/The LTV of WETH is normally \d/)
