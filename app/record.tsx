@@ -4,6 +4,7 @@ import type { Shown } from "./feeds.ts";
 import { count, listNames, percent, utc } from "./format.ts";
 import { CalibrationChart, CourseChart, computeFellBps } from "./record-charts.tsx";
 import { CommitteeHealth } from "./record-committee.tsx";
+import { WholeCommittee } from "./record-status.tsx";
 import { ENOUGH_DAYS, Trial, describeKind } from "./trial.tsx";
 
 export function TrackRecord({ state, player }: Shown) {
@@ -28,6 +29,11 @@ export function TrackRecord({ state, player }: Shown) {
       )}
       <Trial {...state} seatedModels={changed.length > 0 ? [] : seatedModels} />
       <CommitteeHealth {...committee} models={models} kinds={seatedModels.map(describeKind)} />
+      {player === null && committee.members > 0 && (
+        <div class="panel topics">
+          <Fold title="Could the committee act now?">{() => <WholeCommittee />}</Fold>
+        </div>
+      )}
     </>
   );
 }

@@ -52,6 +52,7 @@ export const transportSchema = z.strictObject({
     z.strictObject({
       member: memberIndex,
       signer: address.optional(),
+      gas: address.optional(),
       address: socket,
       publicKey: hex(32, "an ed25519 public key"),
     }),

@@ -102,6 +102,7 @@ export const METRICS = {
     "asset",
     "restriction",
   ),
+  breakwater_ltv_bps: gauge("The LTV of an asset whose LTV the steward moves.", "pool", "asset"),
   breakwater_tripwire_block: gauge("The newest block at which a lending pool was looked at.", "pool"),
   breakwater_tripwire_tripped: gauge(
     "1 from a rule's trip until it has been quiet for ten minutes. With the rule undone: while a shared switch has undone a freeze.",

@@ -13,10 +13,9 @@ import { readLimits } from "../page/timeline/limits.ts";
 import type { NamedLimit } from "../page/timeline/limits.ts";
 import { Lookups } from "../page/timeline/lookups.ts";
 import { describeLimit } from "../page/timeline/restrictions.ts";
-import { findSources } from "../page/timeline/sources.ts";
-import type { ScoredMarket, Sources, TimelineConfig } from "../page/timeline/sources.ts";
+import { findSources, keepReadable } from "../page/timeline/sources.ts";
+import type { ScoredMarket, TimelineConfig } from "../page/timeline/sources.ts";
 import { SWITCHES } from "../pool/controls.ts";
-import { PROTOCOLS } from "../pool/protocols.ts";
 import { openNotes } from "../pool/store.ts";
 import type { Notes } from "../pool/store.ts";
 
@@ -144,10 +143,14 @@ export class RestrictionAlerts {
     const markets = all.filter(({ target }) => target === pool);
     const listSeen = () => this.#listKnown(pool)?.map(({ asset }) => asset) ?? [];
 
+    const onLtv = (asset: Hex, bps: number): void => {
+      this.#deps.metrics.set("breakwater_ltv_bps", bps, { pool, asset });
+    };
+
     const sources = keepReadable(await findSources(config, markets, [], at));
     this.#compare(
       pool,
-      await readLimits(config, sources, listSeen, { at, markets, lookups: this.#lookups }),
+      await readLimits(config, sources, listSeen, { at, markets, lookups: this.#lookups, onLtv }),
       head,
     );
 
@@ -222,11 +225,3 @@ export class RestrictionAlerts {
     outbox.add(event, { ...fields, isUrgent }, text);
   }
 }
-
-/** Of a pool whose switches no reader knows, the guardian still tells the rung. */
-const keepReadable = (sources: Sources): Sources =>
-  Object.fromEntries(
-    Object.entries(sources).filter(
-      ([, source]) => source.role !== "pool" || PROTOCOLS[source.protocol].controls !== undefined,
-    ),
-  );

@@ -27,7 +27,7 @@ export function listReplaceable(
   ];
 }
 
-async function readNewest(named: Hex, committee: Hex | undefined, at: PinnedReader): Promise<Hex> {
+export async function readNewest(named: Hex, committee: Hex | undefined, at: PinnedReader): Promise<Hex> {
   // A set visits what is added to it, and ends a circle.
   const line = new Set([named]);
   let newest = named;

@@ -23,6 +23,8 @@ import type { PastReader } from "./past.ts";
 import { addProposing } from "./propose/routes.ts";
 import type { ProposingDeps } from "./propose/daos.ts";
 import { readShadow } from "./shadow.ts";
+import { openStatus } from "./status/route.ts";
+import type { NetworkStatus } from "./status/types.ts";
 import { createTrialReader } from "./trial.ts";
 import { attendanceOf } from "./types.ts";
 import type { CommitteeState, PageState, WatchedVotes } from "./types.ts";
@@ -36,6 +38,7 @@ interface PageDeps extends NodeDeps, Pick<ProposingDeps, "findDao" | "openSlowRp
   /** The node's own. */
   readonly keeper?: LoanKeeper | undefined;
   readonly tripwires?: () => PageState["tripwires"];
+  readonly network?: () => NetworkStatus | undefined;
   readonly watched?: () => WatchedVotes | undefined;
 }
 
@@ -63,16 +66,25 @@ export async function openPage(deps: PageDeps): Promise<StatusServer | null> {
     listMarkets: () => deps.contexts.current?.roster.markets,
     readVotes: async () => (await readState())?.votes ?? [],
   });
+  const status = openStatus(deps);
   const routes = {
     ...timeline.routes,
     ...dashboard.routes,
     "/api/state": readState,
+    "/api/status": status.route,
+    "/api/network": () =>
+      Promise.resolve({ committee: deps.config.chain.committee, network: deps.network?.() }),
     "/api/history": createHistoryReader(readPast),
     "/api/check": createCheckReader(deps),
     "/api/loan": createBorrowerReader(deps, readState),
     "/api/grounds": createGroundsReader(deps),
   };
-  const input = { listen: page.listen, shows: "node", routes, background: [dashboard, timeline] } as const;
+  const input = {
+    listen: page.listen,
+    shows: "node",
+    routes,
+    background: [dashboard, timeline, status],
+  } as const;
   const listMarketIds = () => deps.contexts.current?.roster.markets.map(({ id }) => id) ?? [];
 
   const proposing = addProposing(input, { ...deps, readBook: dashboard.readBook, listMarketIds });

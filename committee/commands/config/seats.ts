@@ -106,7 +106,13 @@ function listPeers(
 
   return [...new Map(contacts.map((contact) => [contact.signer, contact])).values()]
     .filter(({ signer, publicKey }) => signer !== own && publicKey !== ownKey && placeOf(signer) !== -1)
-    .map(({ signer, address, publicKey }) => ({ member: placeOf(signer), signer, address, publicKey }))
+    .map(({ signer, gas, address, publicKey }) => ({
+      member: placeOf(signer),
+      signer,
+      gas,
+      address,
+      publicKey,
+    }))
     .toSorted((a, b) => a.member - b.member);
 }
 

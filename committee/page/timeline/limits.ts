@@ -30,6 +30,9 @@ type Limit = (SetSwitch | LoweredParameter) & {
   readonly isHeld?: true;
 };
 
+/** Is told each LTV that a steward moves. */
+type NoteLtv = (asset: Hex, bps: number) => void;
+
 export type NamedLimit = Limit & { readonly name: string };
 
 const keyOf = ({ pool, asset, setting }: Limit): string => `${pool} ${asset} ${setting}`;
@@ -45,7 +48,12 @@ export async function readLimits(
   config: TimelineConfig,
   sources: Sources,
   listSeen: (pool: Hex) => readonly Hex[],
-  { at, markets, lookups }: Pick<EntryDeps, "at" | "markets" | "lookups">,
+  {
+    at,
+    markets,
+    lookups,
+    onLtv,
+  }: Pick<EntryDeps, "at" | "markets" | "lookups"> & { readonly onLtv?: NoteLtv },
 ): Promise<readonly NamedLimit[]> {
   const { steward, guardian = config.chain.guardian } = config.hooks ?? {};
   const pools = listPoolSources(sources);
@@ -55,7 +63,9 @@ export async function readLimits(
   const [ofPools, ofHolds, ofSteward, ofGuardian] = await Promise.all([
     gather(pools.map((source) => readPoolLimits(source, listNamed(source.pool, config, listSeen), at))),
     gather(pools.map((source) => readHeldLimits(source, sources, at))),
-    gather(steward === undefined ? [] : markets.map((market) => readStewardLimits(steward, market, at))),
+    gather(
+      steward === undefined ? [] : markets.map((market) => readStewardLimits(steward, market, at, onLtv)),
+    ),
     gather(guardian === undefined ? [] : markets.map((market) => readRung(guardian, market, pools, at))),
   ]);
 
@@ -136,6 +146,7 @@ async function readStewardLimits(
   address: Hex,
   { id, kind }: ScoredMarket,
   at: PinnedReader,
+  onLtv: NoteLtv | undefined,
 ): Promise<Limit[]> {
   const steward = stewardAbi.at(address);
   const policy = await readPolicy(steward.policyOf(id), at);
@@ -152,6 +163,7 @@ async function readStewardLimits(
   // The policy of a delisted asset stays, switched off.
   if (reported === null && !state.enabled) return [];
   if (reported === null) throw silence(report);
+  if ((rules[0]?.anchor ?? 0n) > 0n) onLtv?.(asset, Number(reported.parameters[0]));
 
   const describeEnding = (exit: bigint | undefined): string => {
     if (!state.enabled) return "Automatic changes are switched off, so the DAO or an admin must end it.";

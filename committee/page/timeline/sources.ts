@@ -55,6 +55,14 @@ export const listEmitters = (sources: Sources): string[] => [
   ),
 ];
 
+/** Of a pool whose switches no reader knows, the guardian still tells the rung. */
+export const keepReadable = (sources: Sources): Sources =>
+  Object.fromEntries(
+    Object.entries(sources).filter(
+      ([, source]) => source.role !== "pool" || PROTOCOLS[source.protocol].controls !== undefined,
+    ),
+  );
+
 export const RISK_KINDS: Readonly<Record<number, keyof typeof RISK_NAMES>> = {
   [MARKET_KIND.Collateral]: "price",
   [MARKET_KIND.Peg]: "peg",

@@ -60,7 +60,11 @@ export async function awaitScores(
 ): Promise<boolean> {
   const round = BigInt(Math.floor(time / input.parameters.oracle.roundLength));
   const isScored = async (): Promise<boolean> => {
-    const scores = breakwater.markets.map(({ marketId }) => breakwater.oracle.score(marketId));
+    // The file may have a market whose listing still waits.
+    const listed = await breakwater.oracle.marketIds();
+    const scores = breakwater.markets.flatMap(({ marketId }) =>
+      listed.includes(marketId) ? breakwater.oracle.score(marketId) : [],
+    );
     return (await Promise.all(scores)).every(([record]) => record.round >= round);
   };
 

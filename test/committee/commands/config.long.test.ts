@@ -194,9 +194,9 @@ describe("A new node", () => {
       ]);
       expect([member, chain.chainId, feeds.panel]).to.deep.equal([3, BASE, { BTC: BTC_ON_BASE, ETH }]);
       expect(keys.report).to.equal(`keystore://${at("keys/report.json")}`);
-      const { address, publicKey, signer } = read("other/member.json");
+      const { address, publicKey, signer, gas } = read("other/member.json");
       expect(transport.peers).to.deep.equal([
-        { member: 0, signer: signer.toLowerCase(), address, publicKey },
+        { member: 0, signer: signer.toLowerCase(), gas: gas.toLowerCase(), address, publicKey },
       ]);
     });
 

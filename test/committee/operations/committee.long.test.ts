@@ -174,8 +174,11 @@ describe("A quorum of nodes under Prometheus, one of them with its keys in anvil
       panels: { targets: { expr: string }[] }[];
     };
     expect(panels).to.have.length.above(10);
+
+    // These members guard no pool. The test of going live reads the metrics of one.
+    const ofPools = /breakwater_(tripwire_|ltv_|restricted)/;
     for (const { expr } of panels.flatMap(({ targets }) => targets))
-      await shows(expr.replaceAll("$node", "member-[01]"));
+      await (ofPools.test(expr) ? query : shows)(expr.replaceAll("$node", "member-[01]"));
   });
 
   it("gives no figure of a ledger that it does not keep, and says that nobody does", async () => {

@@ -152,7 +152,7 @@ A node that is [not a member of the committee](operators.md#run-without-a-seat) 
 \`chain.multicall\`, \`keys.passwordFile\`, \`keys.signer\`, \`feeds.staleAfterSeconds\`, \`feeds.staleAfterSecondsOf\` and
 \`feeds.sequencer\`. If the file has any other key, the node takes it for a member's file, and requires all keys of a member.
 
-[A member of a gate without a pool](operators.md#a-member-of-a-gate-without-a-pool) has \`member\` and \`proposals.oracle\`, but no \`model\`, \`feeds\` or \`chain.oracle\`. It may have
+[A member of a gate without a pool](existing-dao.md#2-gate-the-votes) has \`member\` and \`proposals.oracle\`, but no \`model\`, \`feeds\` or \`chain.oracle\`. It may have
 \`version\`, \`name\`, \`store\`, \`logLevel\`, \`dryRun\`, \`http\`, \`page\`, \`keys\`, \`transport\`, \`timing\`, \`alerts\`, \`proposals\`, and \`chain\` without its \`guardian\`. Its \`chain.multicall\` is optional.
 
 On a node that is not a member, \`chain.multicall\` defaults to Multicall3's usual address, and \`pools.assets\` is optional. Such a node cannot

@@ -38,6 +38,8 @@ const PUBLIC_ROUTES: Routes = {
   "/api/vote?id=ID": "One vote with its text.",
   "/api/history?market=ID": `A week of hourly scores and prices, or with \`&days=N\` up to 30 days. ${linkTypes("types.ts")}`,
   "/api/dashboard": `Each pool's supply, debt and caps, and what falls would liquidate or lose. ${linkTypes("dashboard/types.ts")}`,
+  "/api/status": `What \`status --json\` prints, read once a minute. ${linkTypes("status/types.ts")}`,
+  "/api/network": "Which members this node hears, and how many of them would freeze each asset.",
   "/api/prices?pool=ADDRESS&asset=ADDRESS":
     "A month of `times` and `pricesUsd` for the price that the pool uses, as far as the node has them.",
   "/api/timeline":

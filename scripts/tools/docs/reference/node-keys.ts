@@ -27,6 +27,7 @@ export const NODE_KEYS: Keys = {
   "transport.peers.member": "A peer's member index. List every other member once.",
   "transport.peers.signer":
     "The address of the peer's report key. With `findsSeat`, the peer then has the index that the committee gives it.",
+  "transport.peers.gas": "The peer's gas account, whose balance the web app shows.",
   "transport.peers.address": "The peer's host and port.",
   "transport.peers.publicKey": "The peer's public transport key: `0x` and 32 bytes.",
   "chain.chainId": "The chain that every endpoint must serve.",

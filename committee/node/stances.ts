@@ -1,0 +1,107 @@
+// Members tell each other on which rules they would freeze each asset. That is only shown: no order rests on it.
+import { id } from "ethers";
+import { z } from "zod";
+import type { Config } from "../config.ts";
+import type { Channels } from "../consensus/network/channels.ts";
+import type { Transport } from "../consensus/network/transport.ts";
+import { RULE_NAMES } from "../jobs/tripwires/rules.ts";
+import type { WatchedState } from "../jobs/tripwires/types.ts";
+import type { Hex } from "../lib/hex.ts";
+import type { NetworkStatus } from "../page/status/types.ts";
+import type { NodeJob, NodeView } from "./jobs.ts";
+
+const SUBJECT = id("Breakwater stances 1") as Hex;
+
+/** By a short name of pool and asset, bit i stands for rule i. 500 assets fit a message. */
+const stanceSchema = z.record(z.string(), z.number().int());
+
+type Stance = z.infer<typeof stanceSchema>;
+
+const keyOf = ({ pool, asset }: WatchedState): string => id(pool + asset).slice(2, 18);
+
+export class Stances implements NodeJob {
+  readonly #member: number;
+  readonly #committee: Hex;
+  readonly #node: NodeView;
+  readonly #channel: Transport;
+  readonly #heard = new Map<number, Stance>();
+  #said = "{}";
+
+  constructor({ member, chain }: Config, channels: Channels, node: NodeView) {
+    this.#member = member;
+    this.#committee = chain.committee;
+    this.#node = node;
+    node.running.stances = this;
+    this.#channel = channels.channel(SUBJECT);
+
+    void this.#channel.start({
+      onMessage: (from, payload) => {
+        this.#note(from, payload);
+      },
+      onConnected: (peer) => {
+        this.#channel.send(peer, this.#said);
+      },
+      onDisconnected: (peer) => this.#heard.delete(peer),
+    });
+  }
+
+  /** A member that has said nothing counts as one that would not freeze. */
+  get network(): NetworkStatus {
+    const stances = [this.#readOwn(), ...this.#heard.values()];
+    const count = (key: string, place: number): number =>
+      stances.filter((one) => ((one[key] ?? 0) >> place) & 1).length;
+
+    return {
+      connected: [this.#member, ...this.#channel.connected()].toSorted((a, b) => a - b),
+      assets: this.#listAssets().map((one) => {
+        const key = keyOf(one);
+        const wouldFreeze = Object.fromEntries(RULE_NAMES.map((rule, place) => [rule, count(key, place)]));
+
+        return { pool: one.pool, asset: one.asset, name: one.name, wouldFreeze };
+      }),
+    };
+  }
+
+  onHead(): void {
+    const payload = JSON.stringify(this.#readOwn());
+    if (payload === this.#said) return;
+
+    this.#said = payload;
+    this.#channel.broadcast(payload);
+  }
+
+  start(): Promise<void> {
+    void this.#node.running.tripwires?.started.then(() => {
+      this.onHead();
+    });
+
+    return Promise.resolve();
+  }
+
+  status(): object {
+    return { committee: this.#committee, network: this.network };
+  }
+
+  close(): Promise<void> {
+    return this.#channel.close();
+  }
+
+  #listAssets(): readonly WatchedState[] {
+    return this.#node.running.tripwires?.state.assets ?? [];
+  }
+
+  #readOwn(): Stance {
+    const toBits = ({ acting }: WatchedState): number =>
+      (acting ?? []).reduce((bits, rule) => bits | (1 << RULE_NAMES.indexOf(rule)), 0);
+
+    return Object.fromEntries(this.#listAssets().map((one) => [keyOf(one), toBits(one)]));
+  }
+
+  #note(from: number, payload: string): void {
+    try {
+      this.#heard.set(from, stanceSchema.parse(JSON.parse(payload)));
+    } catch {
+      this.#heard.delete(from);
+    }
+  }
+}

@@ -1,0 +1,257 @@
+// One look at the whole committee, from the chain alone.
+import { formatEther } from "ethers";
+import type { Block } from "../../chain/chain-reader.ts";
+import { readFees } from "../../chain/fees.ts";
+import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS, readRoster, readSeats } from "../../chain/roster.ts";
+import type { Market, Roster } from "../../chain/roster.ts";
+import type { PinnedRpc, Rpc } from "../../chain/rpc.ts";
+import { readViews } from "../../chain/views.ts";
+import type { Act } from "../../jobs/hooks/acts.ts";
+import { actsDue, capActsDue, cappedAssets, isFault } from "../../jobs/hooks/due.ts";
+import { oracleAbi } from "../../lib/abi.ts";
+import { currencySymbolOf } from "../../lib/currency.ts";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import { RISK_NAMES, trueOf } from "../../lib/words.ts";
+import { readLimits } from "../timeline/limits.ts";
+import { Lookups } from "../timeline/lookups.ts";
+import { describeLimit } from "../timeline/restrictions.ts";
+import { RISK_KINDS, findSources, keepReadable } from "../timeline/sources.ts";
+import type { TimelineConfig } from "../timeline/sources.ts";
+import { explainNoFreeze } from "./freezes.ts";
+import { readLastRounds } from "./signers.ts";
+import type { CommitteeStatus, MarketStatus, MemberStatus, NetworkStatus } from "./types.ts";
+
+export interface StatusConfig extends Pick<TimelineConfig, "pools" | "hooks"> {
+  /** A gate without a pool has no oracle of markets. */
+  readonly chain: TimelineConfig["chain"] & {
+    readonly chainId: number;
+    readonly committee: Hex;
+    readonly oracle?: Hex | undefined;
+  };
+  /** By signer, as far as they are known. */
+  readonly gasAccounts: ReadonlyMap<Hex, Hex>;
+}
+
+interface Look {
+  readonly config: StatusConfig;
+  readonly rpc: Rpc;
+  readonly head: Block;
+  readonly at: PinnedRpc;
+}
+
+type Findings = Pick<CommitteeStatus, "markets" | "restrictions" | "due" | "problems">;
+
+/** The gas limit of a freeze on Aave. */
+const FREEZE_GAS = 2_000_000n;
+/** IRiskOracle.Status. */
+const STALE = 1n;
+
+const ACT_WORDS: Readonly<Record<Act, string>> = {
+  tighten: "the steward's look at a higher risk",
+  trigger: "the guardian's look at the score",
+  lowerThreshold: "a step of the liquidation threshold",
+  update: "a move of the trailing caps",
+  queueLoosening: "the queuing of a raise",
+  executeLoosening: "a queued raise",
+};
+
+export async function readStatus(
+  config: StatusConfig,
+  rpc: Rpc,
+  signal: AbortSignal,
+): Promise<CommitteeStatus> {
+  const { chainId, committee, oracle, multicall } = config.chain;
+  const head = await rpc.head(signal);
+  const at = { reader: rpc, multicall, blockHash: head.hash, signal };
+  const look = { config, rpc, head, at };
+
+  const roster = oracle === undefined ? null : await readRoster(oracle, committee, at);
+  const seats = roster ?? (await readSeats(committee, at));
+  const [lastRounds, gas, findings] = await Promise.all([
+    roster &&
+      oracle &&
+      readLastRounds(roster, head, { rpc, domain: { chainId: BigInt(chainId), oracle }, signal }),
+    readGas(seats.members, look),
+    roster && oracle
+      ? readMarkets(roster, oracle, look)
+      : { markets: [], restrictions: [], due: [], problems: [] },
+  ]);
+
+  const members = seats.members.map(({ index, signer, suspended }) => ({
+    member: index,
+    signer,
+    isSuspended: suspended,
+    lastRound: lastRounds?.get(signer) ?? null,
+    gas: gas[index] ?? null,
+  }));
+  const round = roster && Number(head.timestamp / roster.roundLength);
+  const oldestRound = roster && Number((head.timestamp - roster.maxAge) / roster.roundLength);
+
+  return {
+    block: { number: Number(head.number), time: Number(head.timestamp) },
+    quorum: seats.quorum,
+    round,
+    members,
+    ...findings,
+    problems: [...listMemberProblems(members, seats.quorum, oldestRound), ...findings.problems],
+  };
+}
+
+export function addNetwork(status: CommitteeStatus, network: NetworkStatus): CommitteeStatus {
+  const count = network.connected.filter((member) => status.members[member]?.isSuspended === false).length;
+  const problems = trueOf([
+    count < status.quorum &&
+      `Only ${count} members are connected to this node, itself included, and a quorum is ${status.quorum}.`,
+  ]);
+
+  return { ...status, network, problems: [...status.problems, ...problems] };
+}
+
+function listMemberProblems(
+  all: readonly MemberStatus[],
+  quorum: number,
+  oldestRound: number | null,
+): string[] {
+  if (all.length === 0) return ["The DAO has not configured the committee yet."];
+
+  const members = all.filter(({ isSuspended }) => !isSuspended);
+  const signing = members.filter(
+    ({ lastRound }) => typeof lastRound === "number" && lastRound >= (oldestRound ?? 0),
+  );
+  const isUnread = members.some(({ lastRound }) => lastRound === null);
+  const hasPayer = members.some(({ gas }) => gas?.paysForFreeze === true);
+
+  return trueOf([
+    members.length < quorum && `Only ${members.length} members are not suspended, and a quorum is ${quorum}.`,
+    oldestRound !== null &&
+      signing.length < quorum &&
+      (isUnread
+        ? "The endpoint does not give the last reports, so it is not known whether a quorum signs."
+        : `Only ${signing.length} of today's members have signed a report that is still fresh, and a quorum is ${quorum}.`),
+    !hasPayer &&
+      (members.some(({ gas }) => gas === null)
+        ? "No gas account is known that could pay for a freeze. The DAO's record names them once it has run npx breakwater members."
+        : "No member's gas account could pay for a freeze."),
+  ]);
+}
+
+async function readGas(
+  members: Roster["members"],
+  { config, rpc, at }: Look,
+): Promise<MemberStatus["gas"][]> {
+  const { maxFeePerGas } = await readFees(config.chain.chainId, rpc, at.signal);
+
+  return Promise.all(
+    members.map(async ({ signer }) => {
+      const address = config.gasAccounts.get(signer);
+      if (address === undefined) return null;
+
+      const wei = BigInt((await rpc.send("eth_getBalance", [address, "latest"], at.signal)) as string);
+      return { address, balance: formatEther(wei), paysForFreeze: wei >= FREEZE_GAS * maxFeePerGas };
+    }),
+  );
+}
+
+async function nameMarket(
+  { kind, target, subject }: Market,
+  lookups: Lookups,
+  at: PinnedRpc,
+): Promise<string> {
+  const isOfPool = subject === WRITE_OFFS || subject === ALL_COLLATERAL;
+  const { name } = await lookups.name(target, isOfPool ? target : subject, at);
+
+  return kind === MARKET_KIND.Collateral ? name : `${name} (${RISK_NAMES[RISK_KINDS[kind] ?? "price"]})`;
+}
+
+async function readMarkets(roster: Roster, oracle: Hex, look: Look): Promise<Findings> {
+  const { config, at } = look;
+  const lookups = new Lookups(currencySymbolOf(config.chain.chainId) ?? "Native coin");
+  const markets = await Promise.all(
+    roster.markets.map(async (market): Promise<MarketStatus> => {
+      const [[[{ score, round }, status]], name] = await Promise.all([
+        readViews([oracleAbi.at(oracle).score(market.id)] as const, at),
+        nameMarket(market, lookups, at),
+      ]);
+
+      return { id: market.id, name, scoreBps: round === 0n ? null : Number(score), isStale: status <= STALE };
+    }),
+  );
+
+  const problems = trueOf([markets.every(({ isStale }) => isStale) && "No market has a fresh score."]);
+  const orUnknown = <Answer>(what: string, reading: Promise<Answer>): Promise<Answer | null> =>
+    reading.catch((error: unknown) => {
+      problems.push(`${what} cannot be read: ${messageOf(error)}`);
+      return null;
+    });
+
+  const readRestrictions = async (): Promise<string[]> => {
+    const sources = keepReadable(await findSources(config, roster.markets, [], at));
+    const limits = await readLimits(config, sources, () => [], { at, markets: roster.markets, lookups });
+
+    return limits.filter((limit) => limit.mayBeUsual !== true).map((limit) => `${describeLimit(limit)}.`);
+  };
+  const [restrictions, due, obstacles] = await Promise.all([
+    orUnknown("The restrictions", readRestrictions()),
+    orUnknown("What is due", readDue(markets, oracle, look)),
+    orUnknown("The guardian", listFreezeObstacles(markets, look)),
+  ]);
+
+  return {
+    markets,
+    restrictions,
+    due: due?.map(({ sentence }) => sentence) ?? null,
+    problems: [
+      ...problems,
+      ...(obstacles ?? []),
+      ...(due ?? []).flatMap(({ isBlocked, sentence }) => (isBlocked ? sentence : [])),
+    ],
+  };
+}
+
+async function readDue(markets: readonly MarketStatus[], oracle: Hex, { config, rpc, at }: Look) {
+  const { steward = null, guardian = config.chain.guardian ?? null, caps = null } = config.hooks ?? {};
+  const deps = {
+    rpc,
+    signal: at.signal,
+    contracts: { steward, guardian, caps, oracle, multicall: at.multicall },
+  };
+
+  const readings = [
+    ...markets.map(
+      ({ id }) =>
+        () =>
+          actsDue(id, deps),
+    ),
+    ...(await cappedAssets(deps)).map((id) => () => capActsDue(id, deps)),
+  ];
+  const acts = [];
+  for (const read of readings) acts.push(...(await read()));
+
+  return acts.map((one) => {
+    const name = markets.find(({ id }) => id === one.marketId)?.name ?? one.marketId;
+    const state = one.refusal === null ? "is due" : `is held up: ${one.refusal.replace(/\.$/, "")}`;
+
+    return { sentence: `For ${name}, ${ACT_WORDS[one.act]} ${state}.`, isBlocked: isFault(one) };
+  });
+}
+
+async function listFreezeObstacles(
+  markets: readonly MarketStatus[],
+  { config, head, at }: Look,
+): Promise<string[]> {
+  const guardian = config.hooks?.guardian ?? config.chain.guardian;
+  if (guardian === undefined) return ["No guardian is known, so nothing says that members could freeze."];
+
+  const reasons = await Promise.all(
+    markets.map(({ id }) => explainNoFreeze(guardian, id, head.timestamp, at)),
+  );
+  if (reasons.every((reason) => reason === undefined))
+    return [
+      "No policy lets members freeze anything. If the DAO's proposal still waits, that ends with its execution.",
+    ];
+
+  return markets.flatMap(({ name }, place) =>
+    typeof reasons[place] === "string" ? `Members could not freeze ${name}: ${reasons[place]}.` : [],
+  );
+}
