@@ -1,5 +1,10 @@
 import { isOpen } from "../committee/jobs/tripwires/types.ts";
-import type { AlertState, OutflowAlert, TripwiresState } from "../committee/jobs/tripwires/types.ts";
+import type {
+  AlertState,
+  OutflowAlert,
+  OwnRuleState,
+  TripwiresState,
+} from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
 import { count, listNames, usd, utc } from "./format.ts";
@@ -125,10 +130,32 @@ export function TripwireAlerts({
   );
 }
 
+/** A trip that concerns no listed asset has no alert, and so stands here. */
+function OwnRules({
+  rules,
+  alerts,
+}: Pick<TripwiresState, "alerts"> & { readonly rules: readonly OwnRuleState[] }) {
+  const troubles = rules.flatMap(({ name, trip, fault }) => [
+    ...(trip === null || alerts.some(({ sentence }) => sentence === trip) ? [] : [trip]),
+    ...(fault === null ? [] : [`The rule "${name}" is blind. ${fault}`]),
+  ]);
+
+  return (
+    <>
+      <p>This node also watches other contracts, by {count(rules.length, "rule")} of the DAO's own.</p>
+      {troubles.map((sentence) => (
+        <p key={sentence} class="trouble">
+          {sentence}
+        </p>
+      ))}
+    </>
+  );
+}
+
 /** What the tripwires watch, what they cannot see, and what they have said. */
 export function Tripwires({ tripwires }: Props) {
   if (tripwires === undefined) return null;
-  const { block, problems, assets, alerts, olderAlerts } = tripwires;
+  const { block, problems, assets, alerts, olderAlerts, ownRules = [] } = tripwires;
   const blind = assets.filter(({ isBlind }) => isBlind).map((asset) => nameAmong(assets, asset));
   const faults = assets.flatMap(({ name, faults: own }) => own.map((fault) => `${name}: ${fault}`));
   const unweighed = (tripwires.outflows ?? [])
@@ -153,6 +180,7 @@ export function Tripwires({ tripwires }: Props) {
           {sentence}
         </p>
       ))}
+      {ownRules.length > 0 && <OwnRules rules={ownRules} alerts={alerts} />}
       <Alerts
         alerts={alerts.filter((alert) => !bannersOf(alerts).includes(alert)).reverse()}
         assets={assets}
@@ -169,9 +197,9 @@ export const AlertsPage = ({ tripwires }: Props) => (
   <>
     <h1>Alerts</h1>
     {tripwires === undefined && <p>This node watches no pool.</p>}
-    {tripwires?.block != null && tripwires.alerts.length + listOutflows(tripwires).length === 0 && (
-      <p>This node has raised no alert.</p>
-    )}
+    {tripwires?.block != null &&
+      tripwires.alerts.length + listOutflows(tripwires).length === 0 &&
+      (tripwires.ownRules ?? []).every(({ trip }) => trip === null) && <p>This node has raised no alert.</p>}
     <Tripwires tripwires={tripwires} />
   </>
 );

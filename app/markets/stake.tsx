@@ -1,3 +1,4 @@
+import { isOfOwnRule } from "../../committee/jobs/tripwires/types.ts";
 import type { LoanFigures, PoolOverview } from "../../committee/page/dashboard/types.ts";
 import { Fold } from "../chart.tsx";
 import { compact, count, percent, shortUsd, usd, utc, withNames } from "../format.ts";
@@ -16,7 +17,9 @@ interface Props {
 /** What the pool has lent, and what falls of the prices would do to it. */
 export function Stake({ pool, overview: { totals, loans }, moment }: Props) {
   const names = Object.fromEntries(pool.assets.map(({ address = "", name }) => [address, name]));
-  const isInDoubt = listOpenAlerts(pool, moment).some(({ rule }) => rule !== "undone");
+  const isInDoubt = listOpenAlerts(pool, moment).some(
+    (alert) => alert.rule !== "undone" && !isOfOwnRule(alert),
+  );
 
   return (
     <section class="panel stake">

@@ -257,6 +257,8 @@ function findGaps(pool: PoolView, { now, tripwires }: Situation): Finding[] {
     tripwires?.uncheckedPools?.some((one) => one === address) === true &&
       "The pool's prices have not been checked yet.",
     (tripwires?.problems.length ?? 0) > 0 && "The checks of the prices at every block are incomplete.",
+    tripwires?.ownRules?.some(({ fault }) => fault !== null) === true &&
+      "A contract that the DAO has asked to watch cannot be read.",
     figures != null && overview?.loans.hasFailed === true && "The latest reading of the loans has failed.",
   ];
 

@@ -159,7 +159,7 @@ function nameOf({ event, asset, rule, restriction, check, proposal }: Fields): s
   if (proposal !== undefined) return "Proposal";
   if (check !== undefined) return "CannotAct";
   if (restriction !== undefined) return "Restricted";
-  if (rule !== undefined) return "TripwireTripped";
+  if (rule !== undefined) return rule.startsWith("unread:") ? "TripwiresBlind" : "TripwireTripped";
   return asset === undefined ? "TripwiresBlind" : "AssetBlind";
 }
 

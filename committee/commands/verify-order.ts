@@ -9,20 +9,27 @@ import { MARKET_KIND, marketIdOf } from "../chain/roster.ts";
 import { refuse } from "../page/report.ts";
 import { checkReadings, evidenceIn, reasonIn, surveyOf, tripOf } from "../jobs/tripwires/evidence.ts";
 import type { Evidence } from "../jobs/tripwires/evidence.ts";
+import { describeReading, ownEvidenceIn } from "../jobs/tripwires/own-rules/evidence.ts";
+import type { OwnEvidence } from "../jobs/tripwires/own-rules/evidence.ts";
+import { tripsOn } from "../jobs/tripwires/own-rules/rule.ts";
+import { findDifference } from "../jobs/tripwires/own-rules/source.ts";
 import { THRESHOLDS } from "../jobs/tripwires/rules.ts";
 import { sentenceOf } from "../jobs/tripwires/words.ts";
 import type { WatchDeps } from "../jobs/tripwires/watcher.ts";
 import { readOrder, reasonHashOf, RUNGS } from "../consensus/orders/order.ts";
+import { withChain } from "./evidence.ts";
 
 interface Source {
   readonly rpc: Rpc;
   readonly chainId: number;
   readonly signal: AbortSignal;
+  /** By chain id, the URLs of the other chains that a rule may read. */
+  readonly others?: ReadonlyMap<number, readonly string[]>;
 }
 
 /** One thing that was checked; `isFine` is null where it could not be. */
 export interface OrderStep {
-  readonly step: "order" | "reason" | "readings" | "rule" | "depth";
+  readonly step: "order" | "reason" | "readings" | "rule" | "depth" | "terms";
   readonly market: Hex;
   readonly name: null;
   readonly isFine: boolean | null;
@@ -84,6 +91,27 @@ export async function verifyOrder(order: string, source: Source): Promise<readon
     isFine,
     text,
   });
+
+  const own = ownEvidenceIn(found.reason);
+  if (own !== null) {
+    const { terms, reading } = own;
+    const fault = faultOfReason(found, own, source.chainId);
+    const difference = await readOwnAgain(own, source);
+    const trips = tripsOn(terms, reading.value);
+
+    return [
+      stepOf("order", true, found.text),
+      stepOf(
+        "reason",
+        fault === null,
+        fault ?? `The order binds the evidence of "${terms.name}" on this market's asset.`,
+      ),
+      stepOf("readings", difference === null, difference ?? `Block ${reading.block} holds the cited value.`),
+      stepOf("rule", trips, trips ? describeReading(terms, reading) : "The rule does not trip on it."),
+      stepOf("terms", null, "The order states the rule itself: compare it with ownRules in deployment.json."),
+    ];
+  }
+
   const evidence = evidenceIn(found.reason);
   if (evidence === null)
     return refuse(`${found.text} It has no tripwire's evidence, so nothing can be computed again.`);
@@ -113,7 +141,7 @@ export async function verifyOrder(order: string, source: Source): Promise<readon
 
 function faultOfReason(
   { marketId, reason, reasonHash }: Found,
-  { pool, asset }: Evidence,
+  { pool, asset }: Pick<Evidence, "pool" | "asset">,
   chainId: number,
 ): string | null {
   if (reasonHashOf(reason) !== reasonHash)
@@ -141,11 +169,29 @@ async function readAgain(evidence: Evidence, source: Source) {
     const name = (await surveyOf(evidence, deps)).assets.find(({ asset }) => asset === evidence.asset)?.name;
     return { name: name ?? evidence.asset, differences: await checkReadings(evidence, deps) };
   } catch (error) {
-    if (!(error instanceof BreakwaterError)) throw error;
-    return refuse(
-      `The cited blocks cannot be read (${messageOf(error)}): name an endpoint that keeps old states.`,
-    );
+    return refuseUnread(error);
   }
+}
+
+function readOwnAgain({ terms, reading }: OwnEvidence, source: Source): Promise<string | null> {
+  const { chainId = source.chainId } = terms;
+  const read = (from: Source) => findDifference(terms, reading, from).catch(refuseUnread);
+  if (chainId === source.chainId) return read(source);
+
+  const urls = source.others?.get(chainId);
+  return urls === undefined
+    ? refuse(
+        `The order cites a block of chain ${chainId}: add an endpoint of that chain to --rpc, after the pool's.`,
+      )
+    : withChain(urls, read);
+}
+
+function refuseUnread(error: unknown): never {
+  if (!(error instanceof BreakwaterError)) throw error;
+
+  return refuse(
+    `The cited blocks cannot be read (${messageOf(error)}): name an endpoint that keeps old states.`,
+  );
 }
 
 /** A chain without Multicall3 is lent one for each call. */

@@ -11,6 +11,7 @@ import type { MarketState, PageState } from "../page/types.ts";
 import type { InputOf } from "./arguments.ts";
 import { readGrounds, readPage, readState, withChain, withOracle } from "./evidence.ts";
 import type { OracleAt } from "./evidence.ts";
+import { findChainId } from "./open-rpc.ts";
 import { orderIn, verifyOrder } from "./verify-order.ts";
 import type { OrderStep } from "./verify-order.ts";
 
@@ -73,7 +74,12 @@ async function* ofOrder({
   readonly order: string;
   readonly rpc: readonly string[];
 }): AsyncGenerator<Step> {
-  yield* await withChain(rpc, (source) => verifyOrder(order, source));
+  // The first endpoint is of the pool's chain. One that does not answer counts as a spare of it.
+  const ids = await Promise.all(rpc.map((url) => findChainId([url]).catch(() => null)));
+  const others = Map.groupBy(rpc, (_, place) => ids[place] ?? ids[0] ?? 0);
+  const own = others.get(ids[0] ?? 0) ?? rpc;
+
+  yield* await withChain(own, (source) => verifyOrder(order, { ...source, others }));
 }
 
 export function lineOf({ isFine, name, text }: Omit<Step, "step" | "market">): string {

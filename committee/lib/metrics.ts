@@ -110,6 +110,10 @@ export const METRICS = {
     "rule",
   ),
   breakwater_tripwire_blind: gauge("1 while no rule can judge the asset's price.", "pool", "asset"),
+  breakwater_tripwire_unread: gauge(
+    "1 while the source of one of the DAO's own rules cannot be read.",
+    "rule",
+  ),
   breakwater_tripwire_alerts_total: counter("Trips of rules, by rule and mode.", "rule", "mode"),
   breakwater_tripwire_orders_total: counter(
     "Orders to freeze, by step: proposed, confirmed (a peer's was signed), frozen, refused.",

@@ -10,6 +10,7 @@ import { readJsonFile } from "../../committee/lib/json-file.ts";
 import type { JsonFile } from "../../committee/lib/json-file.ts";
 import { contactSchema, registeredModelSchema } from "../../committee/lib/member-file.ts";
 import { integer } from "../../committee/lib/schema.ts";
+import { listOfRules } from "../../committee/jobs/tripwires/own-rules/rule.ts";
 import { rulesSchema, sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
 import { cancellerSchema, findCancellerProblems } from "./schemas/canceller.ts";
 import { MARKET_KINDS, MARKET_SHAPE } from "../protocols/table.ts";
@@ -72,6 +73,8 @@ export const schema = z.strictObject({
   chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
   ...markets,
   reserves: z.record(z.string(), reserveSchema),
+  /** Tripwires on any contract; `config` copies them into node.json. */
+  ownRules: listOfRules(z.string()).optional(),
   /** The feeds that every model reads, where no reserve WBTC or WETH has them. */
   modelFeeds: z.strictObject({ BTC: address.optional(), ETH: address.optional() }).optional(),
   committee: z.strictObject({
@@ -197,6 +200,7 @@ export const readNetworkParameters = (file: string, source: JsonFile = readJsonF
     throw new ParametersError(
       `${file}: timelock.proposers has the zero address: name who decides in its place.`,
     );
+  checkOwnRules(file, { ...parameters, guardian: Object.fromEntries(guardian) });
   const reserves = Object.entries(parameters.reserves);
   return {
     /** The file's name without its ending: the deployment's name. */
@@ -220,6 +224,25 @@ export const readNetworkParameters = (file: string, source: JsonFile = readJsonF
     ),
   };
 };
+
+/** A rule that could never freeze its asset would only seem to protect it. */
+function checkOwnRules(
+  file: string,
+  { ownRules = [], reserves, guardian }: Pick<z.infer<typeof schema>, "ownRules" | "reserves" | "guardian">,
+): void {
+  for (const { name, mode, assets } of ownRules)
+    for (const symbol of assets) {
+      const rule = `${file}: the rule "${name}" in ownRules`;
+      if (!Object.hasOwn(reserves, symbol))
+        throw new ParametersError(`${rule} names ${symbol}, which "reserves" lacks.`);
+
+      const ceiling = guardian[symbol]?.emergency?.ceiling;
+      if (mode === "act" && ceiling !== "freeze" && ceiling !== "pause")
+        throw new ParametersError(
+          `${rule} cannot freeze ${symbol}: give guardian.${symbol}.emergency the ceiling "freeze" or "pause", or let the rule alert.`,
+        );
+    }
+}
 
 const noticeOfUnfed = (symbol: string): string =>
   `guardian.${symbol} is left out, since reserves.${symbol} has no feed: add one, or list liquidity.${symbol} and give the ` +

@@ -9,6 +9,7 @@ import type { WatchedState } from "../../jobs/tripwires/types.ts";
 import { Watcher } from "../../jobs/tripwires/watcher.ts";
 import { sentenceOf } from "../../jobs/tripwires/words.ts";
 import type { Doctor } from "./check.ts";
+import { diagnoseOwnRules } from "./own-rules.ts";
 
 type Examined = Doctor<NodeConfig> & {
   readonly roster: Pick<Roster, "markets">;
@@ -25,6 +26,7 @@ export async function diagnoseTripwires(
   if (tripwires === undefined) return;
   const own = { ...config, tripwires };
   const unlisted = new Set(Object.keys(tripwires.assets));
+  const watchers: Watcher[] = [];
   for (const pool of poolsOf(own, roster.markets)) {
     const open = async () => {
       const deps = { rpc, multicall: config.chain.multicall, signal };
@@ -40,6 +42,7 @@ export async function diagnoseTripwires(
     };
     const watcher = await check("tripwires", open, (one) => (typeof one === "string" ? one : summaryOf(one)));
     if (!(watcher instanceof Watcher)) continue;
+    watchers.push(watcher);
     for (const problem of watcher.survey.problems ?? [])
       await check("tripwires", () => Promise.reject(new Error(problem)));
     for (const watched of watcher.coverage()) {
@@ -47,6 +50,7 @@ export async function diagnoseTripwires(
       await diagnoseAsset(watched, watcher, { ...doctor, signal });
     }
   }
+  await diagnoseOwnRules({ ...doctor, watchers, signal });
   if (unlisted.size === 0) return;
   await check("tripwires", () => {
     throw new Error(`no watched pool lists ${[...unlisted].join(", ")}: correct "tripwires.assets"`);

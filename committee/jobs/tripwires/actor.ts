@@ -7,11 +7,13 @@ import type { NodeDeps } from "../../node/parts.ts";
 import type { NoteStore } from "../../pool/store.ts";
 import type { Alerts, Answered } from "./alerts.ts";
 import { Freezer } from "./freezer.ts";
-import type { Findings } from "./freezer.ts";
+import type { Findings, Outcome } from "./freezer.ts";
 import { Freezes } from "./freezes.ts";
 import { HoldBook } from "./holds/book.ts";
 import { Holder } from "./holds/holder.ts";
 import type { Past } from "./holds/prices.ts";
+import { isAccepted } from "./own-rules/accepted.ts";
+import type { OwnTrip } from "./own-rules/evidence.ts";
 import { guardianOf } from "./plans.ts";
 import { RULE_NAMES } from "./rules.ts";
 import { SignatureBook } from "./signatures.ts";
@@ -27,7 +29,11 @@ export interface ActorParts {
   /** The k-th signer of an order waits k of these. */
   readonly turnMs: number;
   readonly signal: AbortSignal;
+  /** Is told what has come of each order, besides `alerts`. */
+  readonly onOutcome?: (pool: Hex, asset: Hex, outcome: Outcome) => void;
 }
+
+const ACCEPTED: Outcome = { kind: "lifted", sentence: "The DAO has accepted this, so no freeze is ordered." };
 
 /** What is to be frozen in one pool, by asset. */
 interface PoolOrders {
@@ -76,6 +82,10 @@ export class Actor {
     });
   }
 
+  get guardian(): Hex | undefined {
+    return guardianOf(this.#deps.config);
+  }
+
   get markets(): readonly Market[] {
     return this.#deps.contexts.current?.roster.markets ?? [];
   }
@@ -99,14 +109,27 @@ export class Actor {
     return watcher.findings().map((finding) => ({ ...finding, answer: this.#freezes.answerTo(finding) }));
   }
 
-  act(watcher: Watcher, findings: readonly Answered[], head: Block): void {
+  /** After `answer`, at the same block: why a trip of one of the DAO's own rules needs no order; null where it needs one. */
+  async answerOwn(trip: OwnTrip, head: Block): Promise<Outcome | null> {
+    const { config, rpc } = this.#deps;
+    const { guardian } = this;
+    const at = pin(head, { rpc, multicall: config.chain.multicall, signal: this.#parts.signal });
+
+    const isOpen = guardian !== undefined && this.#freezes.findStanding(trip) === null;
+    return isOpen && (await isAccepted(trip, guardian, at)) ? ACCEPTED : this.#freezes.findStanding(trip);
+  }
+
+  act(watcher: Watcher, findings: readonly Answered[], head: Block, own: readonly OwnTrip[] = []): void {
     const { pool, modeOf } = watcher.plan;
-    const mayAct = ({ asset }: Undone): boolean => RULE_NAMES.some((rule) => modeOf(asset, rule) === "act");
+    const ownRules = this.#deps.config.tripwires?.own ?? [];
+    const mayAct = ({ asset }: Undone): boolean =>
+      RULE_NAMES.some((rule) => modeOf(asset, rule) === "act") ||
+      ownRules.some(({ mode, assets }) => mode === "act" && assets.includes(asset));
     const undone = this.#freezes.listUndone(watcher, head);
     this.#parts.alerts.followUndone(pool, undone, head, mayAct);
 
     const unanswered = findings.filter(({ mode, answer }) => mode === "act" && answer === null);
-    const grounds = [...undone.filter(mayAct), ...unanswered];
+    const grounds = [...undone.filter(mayAct), ...unanswered, ...own];
     const due = Map.groupBy(grounds, ({ asset }) => asset) as unknown as PoolOrders["due"];
     const orders = { due, head, freezers: this.#pools.get(pool)?.freezers ?? new Map<Hex, Freezer>() };
 
@@ -184,6 +207,7 @@ export class Actor {
       onOutcome: (finding, outcome) => {
         if (outcome.frozen !== undefined) this.#freezes.begin(finding, outcome.frozen);
         alerts.conclude(finding.watcher.plan.pool, asset, outcome);
+        this.#parts.onOutcome?.(finding.watcher.plan.pool, asset, outcome);
       },
     });
   }

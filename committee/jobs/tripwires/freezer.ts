@@ -1,6 +1,7 @@
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { addressOfKey } from "../../lib/keys/keys.ts";
+import { trueOf } from "../../lib/words.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import type { Roster } from "../../chain/roster.ts";
 import type { OrderContracts } from "../../consensus/orders/guardian.ts";
@@ -14,6 +15,8 @@ import { checkReadings, evidenceIn, rationed, reasonOf, tripOf } from "./evidenc
 import { findMarket, freezeOrder, isFrozen, LONGEST_VALID_SECONDS } from "./freeze-order.ts";
 import type { MarketView } from "./freeze-order.ts";
 import { Job } from "../../lib/job.ts";
+import { describeOwnTrip, findOwnFault, ownEvidenceIn } from "./own-rules/evidence.ts";
+import type { OwnTrip } from "./own-rules/evidence.ts";
 import { marketsOf } from "./plans.ts";
 import { sendInTurn } from "./send.ts";
 import type { SendDeps } from "./send.ts";
@@ -30,13 +33,19 @@ export interface FreezerDeps extends SendDeps, Pick<NodeDeps, "reportKey" | "met
 }
 
 /** Why an asset is to be frozen: a rule in the mode `act` trips, or its freeze was undone. */
-export type Ground = Finding | Undone;
+export type Ground = Finding | OwnTrip | Undone;
 
 /** All grounds for one asset; the first is the one that this member proposes. */
 export type Findings = readonly [Ground, ...Ground[]];
 
 const timeOf = (ground: Ground): number =>
-  ground.rule === "undone" ? ground.at : (ground.trip.evidence.at(-1)?.at ?? 0);
+  "at" in ground ? ground.at : (ground.trip.evidence.at(-1)?.at ?? 0);
+
+function describeGround(ground: Ground): string {
+  if (ground.rule === "own") return describeOwnTrip(ground);
+
+  return ground.rule === "undone" ? describeUndone(ground) : reasonOf(ground);
+}
 
 /** A market, and the block at which it was found frozen. */
 export interface Frozen {
@@ -172,10 +181,8 @@ export class Freezer {
       if (clock.now() - this.#repeatedAt < Math.max(turnMs, 1_000)) return;
       book.repeat(view.marketId);
     } else {
-      const [reason, domain] = [
-        ground.rule === "undone" ? describeUndone(ground) : reasonOf(ground),
-        { chainId: contracts.chainId, guardian: contracts.guardian },
-      ];
+      const reason = describeGround(ground);
+      const domain = { chainId: contracts.chainId, guardian: contracts.guardian };
       const order = freezeOrder(view, timeOf(ground), reason);
       book.propose({
         domain,
@@ -230,12 +237,20 @@ export class Freezer {
       return [...faultsOfDomain("It", domain, contracts), ...faultsOf(order, view)];
     };
 
+    const checkStatedTime = (at: number): readonly string[] =>
+      at > view.block.timestamp + AHEAD_SECONDS ? ["Its time is in the future."] : checkTerms(at);
+
     const undone = findings.find((ground) => ground.rule === "undone");
     const undoneAt = undone === undefined ? null : readUndoneTime(reason, undone);
-    if (undoneAt !== null)
-      return undoneAt > view.block.timestamp + AHEAD_SECONDS
-        ? ["Its time is in the future."]
-        : checkTerms(undoneAt);
+    if (undoneAt !== null) return checkStatedTime(undoneAt);
+
+    const ofOwnRule = ownEvidenceIn(reason);
+    if (ofOwnRule !== null) {
+      const faults = checkStatedTime(ofOwnRule.at);
+      const trips = findings.filter((ground) => ground.rule === "own");
+
+      return faults.length > 0 ? faults : trueOf([(await findOwnFault(reason, ofOwnRule, trips)) ?? false]);
+    }
 
     const evidence = evidenceIn(reason);
     if (evidence?.pool !== watcher.plan.pool || evidence.asset !== asset || tripOf(evidence) === null)

@@ -71,9 +71,16 @@ export class Freezes {
     const { watcher, asset } = finding;
     const note = this.#notes.all.get(keyOf(watcher, asset));
     if (note === undefined || this.#undone.has(keyOf(watcher, asset))) return null;
-    if (note.frozen !== null)
-      return { kind: "frozen", sentence: `The market is frozen at block ${note.frozen.block.number}.` };
-    return needsOrder(note.accepted, finding) ? null : ACCEPTED;
+
+    return this.findStanding(finding) ?? (needsOrder(note.accepted, finding) ? null : ACCEPTED);
+  }
+
+  /** The asset's freeze, if it stands and is not undone. */
+  findStanding({ watcher, asset }: WatchedAsset): Outcome | null {
+    const { frozen } = this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE;
+    if (frozen === null || this.#undone.has(keyOf(watcher, asset))) return null;
+
+    return { kind: "frozen", sentence: `The market is frozen at block ${frozen.block.number}.` };
   }
 
   /** Whether the DAO has accepted what trips, be the asset frozen or not. */

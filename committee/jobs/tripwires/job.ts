@@ -10,6 +10,7 @@ import { Job } from "../../lib/job.ts";
 import { UnknownPoolError } from "./listings.ts";
 import type { Outbox } from "../../alerts/outbox.ts";
 import { OutflowAlerts } from "./outflow/alerts.ts";
+import { OwnRules } from "./own-rules/job.ts";
 import { marketsOf, planOf, poolsOf } from "./plans.ts";
 import type { TripwireConfig } from "./plans.ts";
 import { GAP_RULES } from "./rules.ts";
@@ -55,6 +56,7 @@ export class TripwireJob {
   readonly #bounds: BoundAlerts;
   readonly #outflows: OutflowAlerts | null;
   readonly #actor: Actor | null;
+  readonly #own: OwnRules;
   readonly #started = Promise.withResolvers<undefined>();
   #head: Block | null = null;
 
@@ -73,7 +75,20 @@ export class TripwireJob {
         alerts: this.#alerts,
         turnMs: config.tripwires.stageMs,
         signal,
+        onOutcome: (pool, asset, outcome) => {
+          this.#own.conclude(pool, asset, outcome);
+        },
       }) ?? null;
+
+    const ofOwnRules = {
+      outbox: this.outbox,
+      guardian: this.#actor?.guardian,
+      listWatchers: () => [...this.#posts.values()].flatMap(({ watcher }) => watcher ?? []),
+      onUrgent: () => {
+        for (const post of this.#posts.values()) post.looking.ask();
+      },
+    };
+    this.#own = new OwnRules({ ...this.#deps, ...ofOwnRules }, config.tripwires.own ?? []);
   }
 
   /** The node's one queue to its webhook. */
@@ -96,6 +111,7 @@ export class TripwireJob {
 
   get state(): TripwiresState {
     const { uncheckedPools } = this;
+    const ownRules = this.#own.state;
     const now = Number(this.#head?.timestamp ?? 0n);
     const posts = [...this.#posts.values()];
     const looked = posts.flatMap(({ head }) => (head === null ? [] : Number(head.number)));
@@ -107,10 +123,11 @@ export class TripwireJob {
           failures < BLIND_AFTER ? one : { ...one, isBlind: true },
         ),
       ),
-      alerts: this.#alerts.all,
+      alerts: [...this.#alerts.all, ...this.#own.alerts],
       ...(this.#alerts.dropped > 0 && { olderAlerts: this.#alerts.dropped }),
       ...(uncheckedPools.length > 0 && { uncheckedPools }),
       ...(this.#outflows && { outflows: this.#outflows.state }),
+      ...(ownRules.length > 0 && { ownRules }),
     };
   }
 
@@ -121,7 +138,9 @@ export class TripwireJob {
     // A member that can watch some pool is ready for its rounds. A node without a seat is there to watch.
     const unwatched = this.#actor === null ? this.#listUnwatched() : [];
     const blind =
-      [failing, unwatched, this.#explainIdleness(), this.#listLost()].find((one) => one.length > 0) ?? [];
+      [failing, unwatched, this.#explainIdleness(), this.#listLost(), this.#own.faults].find(
+        (one) => one.length > 0,
+      ) ?? [];
     return {
       name: "tripwires",
       ok: blind.length === 0,
@@ -133,6 +152,7 @@ export class TripwireJob {
   onHead(head: Block): void {
     if (this.#stop.signal.aborted) return;
     this.#head = head;
+    this.#own.onHead(head);
     for (const pool of poolsOf(this.#config, this.#markets())) {
       const post = this.#posts.get(pool) ?? this.#openPost(pool);
       this.#posts.set(pool, post);
@@ -142,6 +162,7 @@ export class TripwireJob {
 
   async close(): Promise<void> {
     this.#stop.abort();
+    await this.#own.close();
     for (const post of this.#posts.values()) {
       await Promise.all([post.looking.done, post.surveying.done]);
       await post.weighingOutflow.done;
@@ -260,6 +281,11 @@ export class TripwireJob {
     const now = Number(head.timestamp);
     await watcher.advance(head);
     const findings = (await this.#actor?.answer(watcher, head)) ?? watcher.findings();
+    const own = await this.#own.listDue(
+      watcher,
+      head,
+      async (trip) => (await this.#actor?.answerOwn(trip, head)) ?? null,
+    );
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
     this.#alerts.followGaps(watcher, findings);
     this.#bounds.follow(pool, watcher.bounds, now);
@@ -269,7 +295,7 @@ export class TripwireJob {
     post.isUnsupported = false;
     metrics.count("breakwater_tripwire_looks_total", { outcome: "done" });
     metrics.set("breakwater_tripwire_block", Number(head.number), { pool });
-    this.#actor?.act(watcher, findings, head);
+    this.#actor?.act(watcher, findings, head, own);
     post.weighingOutflow.ask();
   }
 

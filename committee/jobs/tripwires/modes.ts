@@ -27,10 +27,11 @@ interface Recorded {
   readonly chainId: number;
   readonly secondPrices?: Readonly<Record<string, Named>> | undefined;
   readonly rules?: Readonly<Record<string, Partial<Modes>>> | undefined;
+  readonly ownRules?: readonly unknown[] | undefined;
 }
 
 /** The section `tripwires` of a member's node.json: the modes that the parameters state, and else those that are safe. */
-export function listTripwires({ chainId, secondPrices = {}, rules = {} }: Recorded): object {
+export function listTripwires({ chainId, secondPrices = {}, rules = {}, ownRules = [] }: Recorded): object {
   const assets = Object.keys({ ...secondPrices, ...rules }).map((token) => {
     const sources = secondPrices[token];
 
@@ -40,5 +41,10 @@ export function listTripwires({ chainId, secondPrices = {}, rules = {} }: Record
     ];
   });
 
-  return { rules: chooseModes(0, chainId), cautious: true, assets: Object.fromEntries(assets) as object };
+  return {
+    rules: chooseModes(0, chainId),
+    cautious: true,
+    assets: Object.fromEntries(assets) as object,
+    ...(ownRules.length > 0 && { own: ownRules }),
+  };
 }

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { alertsSchema } from "../../alerts/settings.ts";
 import { address, hex, integer } from "../../lib/schema.ts";
 import { OUTFLOW_LIMITS } from "./outflow/rule.ts";
+import { chainsSchema, ownRulesSchema } from "./own-rules/rule.ts";
 import { RULE_NAMES, THRESHOLDS } from "./rules.ts";
 import type { Thresholds } from "./rules.ts";
 
@@ -86,6 +87,8 @@ export const tripwiresSchema = z.strictObject({
   assets: z.record(address, sourcesSchema.extend(tuning)).default({}),
   cautious: z.boolean().optional(),
   outflow: outflowSchema.optional(),
+  own: ownRulesSchema.optional(),
+  chains: chainsSchema.optional(),
   ...alertsSchema.partial().shape,
   stageMs: integer(0, 600_000, "milliseconds").default(3_000),
 });

@@ -16,6 +16,16 @@ export interface TripwiresState {
   readonly uncheckedPools?: readonly Hex[];
   /** Of each pool that has had a look. Absent where the rule `outflow` is off. */
   readonly outflows?: readonly OutflowState[];
+  /** Absent where the DAO has written no rule of its own. */
+  readonly ownRules?: readonly OwnRuleState[];
+}
+
+export interface OwnRuleState {
+  readonly name: string;
+  /** The evidence in a sentence, while its alert is open. */
+  readonly trip: string | null;
+  /** Why its source is not known now. Then the lack of a trip says nothing. */
+  readonly fault: string | null;
 }
 
 export interface OutflowState {
@@ -71,8 +81,8 @@ export interface WatchedState {
 }
 
 export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"> {
-  /** `undone` is about a freeze that a shared switch has undone, and says nothing of the price. */
-  readonly rule: RuleName | "undone";
+  /** `undone` is about a freeze that a shared switch has undone, and `own:NAME` is a rule of the DAO's own. Neither says anything of the price. */
+  readonly rule: RuleName | "undone" | `own:${string}`;
   readonly mode: "alert" | "act";
   /** The block at which the rule tripped, and its time in unix seconds. */
   readonly block: number;
@@ -107,9 +117,11 @@ export interface AlertPrices {
 /** Whether an alert still needs attention. */
 export const isOpen = ({ isActive, isUnresolved }: AlertState): boolean => isActive || isUnresolved === true;
 
+export const isOfOwnRule = ({ rule }: AlertState): boolean => rule.startsWith("own:");
+
 /** Whether an alert holds against its asset's price now. */
 export const isInDoubt = (alert: AlertState): alert is AlertState & { readonly rule: RuleName } =>
-  alert.rule !== "undone" && alert.isOfRawPrice !== true && isOpen(alert);
+  alert.rule !== "undone" && !isOfOwnRule(alert) && alert.isOfRawPrice !== true && isOpen(alert);
 
 /** A reason not to rely on a pool's price of an asset. `rule` is null where none has tripped yet. */
 export interface Doubt extends Pick<AlertState, "pool" | "asset" | "prices" | "blindAssets"> {

@@ -4,7 +4,7 @@ import type { PoolConfig } from "../../config.ts";
 import { WHOLE_POOL } from "../../proposing/lines.ts";
 import { openPool } from "../../proposing/pool-calls.ts";
 import type { ListedAsset } from "../../proposing/pool-calls.ts";
-import { listDoubts } from "../../jobs/tripwires/types.ts";
+import { isOfOwnRule, listDoubts } from "../../jobs/tripwires/types.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import type { Call } from "../../lib/calls.ts";
 import { lowerHex } from "../../lib/hex.ts";
@@ -91,6 +91,14 @@ function warnOfAsset(
     ];
   if (doubt !== undefined)
     return [`An alert on ${name} is still open, so its price may still be wrong. ${HARM}`];
+
+  const tripping = tripwires?.alerts.find(
+    (one) => one.pool === pool && one.asset === asset && isOfOwnRule(one) && one.isActive,
+  );
+  if (tripping !== undefined) {
+    const again = ` Nodes freeze ${name} again unless the DAO accepts that with ${tripping.lift[0] ?? ""}.`;
+    return [`${tripping.sentence}${tripping.mode === "act" ? again : ""}`];
+  }
 
   const isFeedWrong = tripwires?.alerts.some(
     (one) => one.pool === pool && one.asset === asset && one.isOfRawPrice && one.isActive,

@@ -3,6 +3,7 @@ import { id } from "ethers";
 import { isRefused } from "../../chain/logs.ts";
 import { actionOf } from "../../jobs/hooks/actions.ts";
 import { evidenceIn, reasonIn, tripOf } from "../../jobs/tripwires/evidence.ts";
+import { describeReading, ownEvidenceIn } from "../../jobs/tripwires/own-rules/evidence.ts";
 import { sentenceOf } from "../../jobs/tripwires/words.ts";
 import { capsAbi, guardianAbi, stewardAbi } from "../../lib/abi.ts";
 import type { View } from "../../lib/calls.ts";
@@ -130,7 +131,12 @@ async function readEvidence(
     })) as { readonly input?: string } | null;
 
   const reason = reasonIn(transaction?.input ?? "0x");
-  const evidence = id(reason) === args["reasonHash"] ? evidenceIn(reason) : null;
+  if (id(reason) !== args["reasonHash"]) return null;
+
+  const own = ownEvidenceIn(reason);
+  if (own !== null) return describeReading(own.terms, own.reading);
+
+  const evidence = evidenceIn(reason);
   const trip = evidence && tripOf(evidence);
 
   return evidence && trip && sentenceOf(evidence.tripwire, name, trip);

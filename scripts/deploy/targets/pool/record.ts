@@ -21,6 +21,7 @@ interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" |
       readonly committee: { readonly faults: number; readonly members?: readonly ListedMember[] };
       readonly reserves: Readonly<Record<string, RecordedReserve>>;
       readonly treasury?: OpenDeployment["input"]["parameters"]["treasury"];
+      readonly ownRules?: OpenDeployment["input"]["parameters"]["ownRules"];
       readonly history?: readonly string[] | undefined;
       readonly modelFeeds?: Readonly<Partial<Record<"BTC" | "ETH", string | undefined>>> | undefined;
     };
@@ -98,6 +99,12 @@ export function listByToken(
   return entries.length === 0 ? {} : { [key]: Object.fromEntries(entries) as object };
 }
 
+const listOwnRules = ({ parameters, protocol }: Recorded["input"]): readonly object[] | undefined =>
+  parameters.ownRules?.map((rule) => ({
+    ...rule,
+    assets: rule.assets.map((symbol) => protocol.tokens[symbol]),
+  }));
+
 const listPlannedPolicies = ({ hookPolicySteps }: OwnBreakwater): RecordedPolicy[] =>
   hookPolicySteps.map(({ title, operation = "", data }) => ({ title, operation, data }));
 
@@ -137,6 +144,7 @@ export const record = async ({
       ...(await readRetired(plan, breakwater.funds, before)).recorded,
       ...listByToken(input, "secondPrices"),
       ...listByToken(input, "rules"),
+      ownRules: listOwnRules(input),
       ...(isUpgrade && { firstPolicies }),
     },
     isLive,

@@ -244,6 +244,35 @@ const PRICE_BOUNDS: Keys = {
   "bounds.SYMBOL.witness.sequencer": "On a rollup, Chainlink's sequencer uptime feed.",
 };
 
+const OWN_RULES: Keys = {
+  "ownRules.name": "What alerts call the rule. No two rules have the same name.",
+  "ownRules.chainId": { meaning: "The chain of the contract.", fallback: "the pool's" },
+  "ownRules.contract": "The contract that is watched.",
+  "ownRules.view": "A function to call, such as `balanceOf(address)`.",
+  "ownRules.slot": "A storage slot to read.",
+  "ownRules.event": "An event to look for, such as `Transfer(address indexed, address indexed, uint256)`.",
+  "ownRules.args":
+    "The view's arguments. For an event, the values that its indexed arguments must have, with `null` for any.",
+  "ownRules.word": {
+    meaning: "Which 32 bytes of the view's answer, or of the event's data, are the value.",
+    fallback: "`0`",
+  },
+  "ownRules.changesFrom": "The rule trips on any other value than this.",
+  "ownRules.above": "The rule trips on a greater value.",
+  "ownRules.below": "The rule trips on a smaller value.",
+  "ownRules.mode": "`alert`, or `act` to freeze the assets too.",
+  "ownRules.assets": "The symbols of the assets that the rule concerns. With `alert`, the list may be empty.",
+  "ownRules.confirmations": {
+    meaning: "How many blocks of the contract's chain must follow the one that trips.",
+    unit: "blocks",
+    fallback: "`2`",
+  },
+  "ownRules.everySeconds": {
+    meaning: "The least time between two readings.",
+    fallback: "`12` with `act`, `600` with `alert`",
+  },
+};
+
 export const DEPLOYMENT_SECTIONS: readonly Section[] = [
   {
     heading: "Protocol",
@@ -262,6 +291,12 @@ export const DEPLOYMENT_SECTIONS: readonly Section[] = [
     introduction:
       "`bounds` is optional, and has [a bound](../price-bounds.md) for each symbol. `rate` and `witness` are optional too.",
     keys: PRICE_BOUNDS,
+  },
+  {
+    heading: "Rules of your own",
+    introduction:
+      "`ownRules` is an optional list of [tripwires on any contract](../tripwires.md#rules-of-your-own). Each has exactly one of `view`, `slot` and `event`, and one of `changesFrom`, `above` and `below`, which an event may lack. A value is an address, `true`, `false`, or an unsigned whole number in the contract's own units. Write a large number in quotes.",
+    keys: OWN_RULES,
   },
   {
     heading: "Committee",

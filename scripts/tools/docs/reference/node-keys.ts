@@ -109,6 +109,10 @@ export const NODE_KEYS: Keys = {
     meaning: "One of `json`, `slack`, `discord`, `telegram`, `pagerduty` and `alertmanager`.",
     fallback: "by the URL",
   },
+  "tripwires.own":
+    "The DAO's [own rules](tripwires.md#rules-of-your-own), as `ownRules` of the parameters has them, with tokens for symbols.",
+  "tripwires.chains.chainId": "Another chain that one of those rules reads.",
+  "tripwires.chains.rpcUrls": "Your endpoints of that chain, the preferred one first.",
   "tripwires.outflow.mode":
     "`off` or `alert` for the rule on [drains](tripwires.md#drains), which never acts.",
   "tripwires.outflow.windowSeconds": "The longest time over which withdrawals add up.",

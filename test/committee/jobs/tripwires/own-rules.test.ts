@@ -1,0 +1,245 @@
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, getAddress, id, toBeHex } from "ethers";
+import { network } from "hardhat";
+import type { Block } from "../../../../committee/chain/chain-reader.ts";
+import { OwnAlerts } from "../../../../committee/jobs/tripwires/own-rules/alerts.ts";
+import { OwnChains } from "../../../../committee/jobs/tripwires/own-rules/chains.ts";
+import {
+  describeOwnTrip,
+  findOwnFault,
+  ownEvidenceIn,
+} from "../../../../committee/jobs/tripwires/own-rules/evidence.ts";
+import type { OwnTrip } from "../../../../committee/jobs/tripwires/own-rules/evidence.ts";
+import { ownRulesSchema } from "../../../../committee/jobs/tripwires/own-rules/rule.ts";
+import type { OwnRule } from "../../../../committee/jobs/tripwires/own-rules/rule.ts";
+import { OwnSource, toWord } from "../../../../committee/jobs/tripwires/own-rules/source.ts";
+import type { OwnReading, Verdict } from "../../../../committee/jobs/tripwires/own-rules/source.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import { messageOf } from "../../../../committee/lib/errors.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../../committee/lib/metrics.ts";
+import { faultsOf } from "../../../../committee/lib/schema.ts";
+import { SLOTS } from "../../../../committee/proposals/simulation/watch.ts";
+import { draftOwnRules, findProxies } from "../../../../scripts/assess/draft/proxies.ts";
+import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
+import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+
+const { signal } = new AbortController();
+const SOMEBODY = `0x${"12".repeat(20)}` as const;
+const BASE = { name: "bridge", contract: SOMEBODY, mode: "alert", assets: [] };
+const MINT = { event: "Transfer(address indexed, address indexed, uint256)", args: [ZeroAddress] };
+
+const aRule = (keys: object): OwnRule => ownRulesSchema.parse([{ ...BASE, ...keys }])[0]!;
+
+async function aBridge(chainId = 31_337) {
+  const { ethers, provider, networkHelpers } = await network.create({ override: { chainId } });
+  const token = await ethers.deployContract("DemoToken", ["Bridged", "B", 18]);
+  const contract = lowerHex(await token.getAddress());
+  const deps = { rpc: hardhatRpc(provider, chainId), signal };
+  await networkHelpers.mine(3);
+
+  const watch = (keys: object) => {
+    const source = new OwnSource(aRule({ contract, ...keys }));
+    return async (): Promise<Verdict> => source.judge(await deps.rpc.head(signal), deps);
+  };
+  return { ethers, provider, chain: networkHelpers, token, contract, deps, watch };
+}
+
+describe("A rule of the DAO's own", () => {
+  for (const [fault, keys] of Object.entries({
+    'exactly one of "view"': { view: "owner()", slot: 0, changesFrom: 0 },
+    'exactly one of "changesFrom"': { view: "owner()" },
+    'needs 1 values in "args"': { view: "balanceOf(address)", above: 1 },
+    "needs a signature": { view: "owner", above: 1 },
+    "other arguments": { view: "ownerOf(string)", args: [1], above: 1 },
+    'more "args"': { event: "Upgraded(address)", args: [SOMEBODY] },
+    "in quotes if it is large": { slot: 0, above: 1e24 },
+    'needs "assets"': { slot: 0, above: 1, mode: "act" },
+  }))
+    it(`is refused with: ${fault}`, () => {
+      expect(faultsOf(ownRulesSchema.safeParse([{ ...BASE, ...keys }]).error!.issues).join()).to.contain(
+        fault,
+      );
+    });
+
+  it("trips beyond a view's limit once that is confirmed, and not on the limit itself", async () => {
+    const { token, chain, watch } = await aBridge();
+    const judge = watch({ view: "balanceOf(address)", args: [SOMEBODY], above: "100" });
+
+    await token.mint(SOMEBODY, 100);
+    expect(await judge()).to.equal("calm");
+    await token.mint(SOMEBODY, 1);
+    expect(await judge()).to.equal("unconfirmed");
+    await chain.mine(2);
+    expect(await judge()).to.include({ value: toWord(101n) });
+  });
+
+  it("trips on a slot that changed before the node started", async () => {
+    const { contract, chain, watch } = await aBridge();
+    const rule = { slot: SLOTS.admin, changesFrom: 0 };
+    expect(await watch(rule)()).to.equal("calm");
+
+    await chain.setStorageAt(contract, SLOTS.admin, toBeHex(SOMEBODY, 32));
+    await chain.mine(3);
+    expect(await watch(rule)()).to.include({ value: toWord(SOMEBODY) });
+  });
+
+  it("is neither calm nor tripped where its contract is missing or reverts", async () => {
+    const { watch } = await aBridge();
+    const missing = [{ slot: 0, changesFrom: 0 }, { view: "owner()", changesFrom: 0 }, MINT];
+
+    for (const keys of missing)
+      expect(await watch({ ...keys, contract: SOMEBODY })().catch(messageOf)).to.contain("no contract");
+    expect(await watch({ view: "owner()", changesFrom: 1 })().catch(() => "unread")).to.equal("unread");
+  });
+
+  it("trips for a day on an event beyond its limit, also on a node that was down", async () => {
+    const { token, chain, watch } = await aBridge();
+    const rule = { ...MINT, above: 100 };
+    const judge = watch(rule);
+
+    await token.mint(SOMEBODY, 100);
+    await token.mint(SOMEBODY, 500);
+    await chain.mine(1);
+    expect(await judge()).to.equal("calm");
+
+    await chain.mine(100, { interval: 600 });
+    expect(await judge())
+      .to.include({ value: toWord(500n) })
+      .and.deep.equal(await watch(rule)());
+    await chain.time.increase(86_400);
+    expect([await judge(), await watch(rule)()]).to.deep.equal(["calm", "calm"]);
+  });
+
+  it("forgets an event that was reorganised away", async () => {
+    const { token, chain, watch } = await aBridge();
+    const judge = watch(MINT);
+    const before = await chain.takeSnapshot();
+
+    await token.mint(SOMEBODY, 1);
+    await chain.mine(2);
+    expect(await judge()).to.have.property("hash");
+    await before.restore();
+    await chain.mine(4);
+    expect(await judge()).to.equal("calm");
+  });
+
+  it("is signed for a peer only with the same terms, and with a value that the own endpoint confirms", async () => {
+    const { token, chain, contract, deps, watch } = await aBridge();
+    const keys = { contract, view: "totalSupply()", above: 100 };
+    await token.mint(SOMEBODY, 500);
+    await chain.mine(2);
+    const earlier = (await watch(keys)()) as OwnReading;
+    await chain.mine(1);
+
+    const reading = await watch(keys)();
+    const trip = {
+      watcher: { plan: { pool: SOMEBODY } },
+      asset: SOMEBODY,
+      at: 1,
+      own: aRule(keys),
+      reading,
+      source: deps,
+    } as unknown as OwnTrip;
+    const check = (peers: Partial<OwnTrip>) => {
+      const reason = describeOwnTrip({ ...trip, ...peers });
+      return findOwnFault(reason, ownEvidenceIn(reason)!, [trip]);
+    };
+
+    expect(await check({ reading: earlier })).to.equal(null);
+    expect(await check({ reading: { ...earlier, value: toWord(900n) } })).to.contain("the value is");
+    expect(await check({ reading: { ...earlier, value: toWord(1n) } })).to.contain("does not trip");
+    expect(await check({ reading: { ...earlier, hash: ZeroHash as never } })).to.contain(`not ${ZeroHash}`);
+    expect(await check({ reading: { ...earlier, block: earlier.block + 3 } })).to.contain("not confirmed");
+    expect(await check({ own: aRule({ ...keys, above: 1 }) })).to.contain("does not ask for a freeze");
+    expect(await check({ asset: contract })).to.contain("does not ask for a freeze");
+  });
+
+  it("reads no other chain whose endpoint is missing, of another chain or behind", async () => {
+    const { provider, deps } = await aBridge(10);
+    const server = await serveRpc(provider, 0);
+    const rpcUrls = [`http://127.0.0.1:${server.port}`];
+    const config = aConfig({ tripwires: { chains: [10, 56].map((chainId) => ({ chainId, rpcUrls })) } });
+    const chains = new OwnChains({ config, rpc: deps.rpc, clock: systemClock, log: silentLogger });
+    const head = await deps.rpc.head(signal);
+    const read = (chainId: number, later = 0n) =>
+      chains.readHead({ chainId }, { ...head, timestamp: head.timestamp + later }, signal).catch(messageOf);
+
+    try {
+      expect(await read(10)).to.deep.equal(head);
+      expect(await read(10, 301n)).to.contain("301 seconds old");
+      expect(await read(56)).to.contain("An endpoint of chain 56 serves chain 10");
+      expect(await read(100)).to.contain("Chain 100 has no endpoint");
+    } finally {
+      chains.close();
+      await server.close();
+    }
+  });
+
+  it("keeps its alert while it is blind and across a restart, and ends it once the source is calm", () => {
+    const rule = aRule({ slot: 0, changesFrom: 0 });
+    const events: string[] = [];
+    const start = (open: readonly string[]) => {
+      const outbox = {
+        open: open.map((one) => ({ fields: { rule: one } })),
+        add: (event: string) => events.push(event),
+      };
+      const deps = {
+        log: silentLogger,
+        metrics: createMetrics("test"),
+        guardian: undefined,
+        listWatchers: () => [],
+      };
+      const alerts = new OwnAlerts({ ...deps, outbox: outbox as never }, [rule]);
+
+      return (timestamp: bigint, verdict: Verdict | null): string[] => {
+        alerts.follow([{ rule, verdict, fault: null, isBlind: verdict === null }], {
+          number: 1n,
+          timestamp,
+        } as Block);
+        return events.splice(0);
+      };
+    };
+    const at = (value: bigint): OwnReading => ({ block: 1, hash: toWord(0n), at: 0, value: toWord(value) });
+
+    const see = start([]);
+    expect([see(0n, at(1n)), see(700n, at(1n)), see(800n, at(2n))]).to.deep.equal([
+      ["tripwire.tripped"],
+      [],
+      ["tripwire.tripped"],
+    ]);
+    expect([see(900n, "calm"), see(9_000n, null)]).to.deep.equal([[], ["tripwire.blind"]]);
+
+    const again = start(["own:bridge", "unread:bridge"]);
+    expect(again(9_100n, null)).to.deep.equal([]);
+    expect(again(9_200n, "calm")).to.deep.equal(["tripwire.sighted", "tripwire.cleared"]);
+  });
+
+  it("is drafted for the code and the admin of a proxy, and for no other token", async () => {
+    const { ethers, chain, contract, deps, watch } = await aBridge();
+    const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
+    const plain = lowerHex(await (await ethers.deployContract("DemoToken", ["P", "P", 18])).getAddress());
+    await chain.setStorageAt(contract, id("org.zeppelinos.proxy.implementation"), toBeHex(plain, 32));
+    await chain.setStorageAt(contract, id("org.zeppelinos.proxy.admin"), toBeHex(SOMEBODY, 32));
+    await chain.mine(1);
+
+    const reserves = [
+      { name: "USDC", token: contract },
+      { name: "PLAIN", token: plain },
+    ];
+    const at = { reader: deps.rpc, multicall, blockHash: (await deps.rpc.head(signal)).hash, signal };
+    const rules = draftOwnRules(await findProxies(reserves, deps, at), reserves);
+
+    expect(rules).to.have.length(2);
+    expect(rules[0]).to.deep.include({
+      name: "USDC code",
+      changesFrom: getAddress(plain),
+      mode: "alert",
+      assets: ["USDC"],
+    });
+    expect(rules[1]).to.include({ name: "USDC admin", changesFrom: SOMEBODY });
+    for (const rule of rules) expect(await watch({ ...rule, assets: [] })()).to.equal("calm");
+  });
+});
