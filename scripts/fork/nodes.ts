@@ -66,6 +66,8 @@ export interface CommitteeSetup {
   readonly isPastShortened?: boolean;
   /** By token, the reference prices that the tripwires get. */
   readonly references: Readonly<Record<string, { readonly feeds: readonly string[] }>>;
+  /** The DAO's own rules that the nodes run. By default none, because a fork has no other chain, and its feeds are replaced. */
+  readonly ownRules?: readonly object[];
   /** The borrowers that each node knows from its start, by the book that it keeps them in. It searches for no others. */
   readonly borrowers: ReadonlyMap<Hex, readonly Hex[]>;
 }
@@ -116,7 +118,7 @@ async function describeNode(fork: Fork, setup: CommitteeSetup, member: ForkMembe
       keep: isFirst,
       ...(isFirst && { stageMs: JOB_STAGE_MS, maxGas: LEDGER_GAS }),
     },
-    tripwires: tripwires && { ...tripwires, assets: setup.references },
+    tripwires: tripwires && { ...tripwires, assets: setup.references, own: setup.ownRules },
     pools: pools?.map((pool) => ({ ...pool, fromBlock: fork.source.block.number })),
     // Members on the real chain would read the whole past, so a shorter one must not keep a proposal from being Low.
     proposals: proposals && {

@@ -16,6 +16,7 @@ import { tryBounds } from "./drills/bounds.ts";
 import { passCalmDay } from "./drills/calm-day.ts";
 import { passCrash } from "./drills/crash.ts";
 import { tryHolds } from "./drills/holds.ts";
+import { tryOwnRules } from "./drills/own-rules.ts";
 import { takeBackGate, voteOnProposals } from "./drills/proposals.ts";
 import { takeBackRoles, takeBackValues } from "./drills/removal.ts";
 import { raiseEveryRung } from "./drills/rungs.ts";
@@ -37,6 +38,7 @@ const DRILLS: Readonly<Record<DrillName, (system: System) => Promise<Findings>>>
   "stuck-feed": stickFeeds,
   bounds: tryBounds,
   holds: tryHolds,
+  "own-rules": tryOwnRules,
   rungs: raiseEveryRung,
   proposals: voteOnProposals,
   roles: takeBackRoles,

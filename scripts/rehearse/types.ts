@@ -7,6 +7,7 @@ export const DRILL_TITLES = {
   "stuck-feed": "A stuck feed",
   bounds: "Bounds on prices",
   holds: "A hold on a low price",
+  "own-rules": "The DAO's own rules",
   rungs: "Every rung",
   proposals: "A drain and a harmless proposal",
   roles: "Taking back the roles",

@@ -16,6 +16,8 @@ import { BANDS, gradedPolicy } from "./bands.ts";
 import type { Ratios, ScoreHistory } from "./bands.ts";
 import type { BoundChoice } from "./bounds/choose.ts";
 import type { Choice } from "./choices.ts";
+import { draftOwnRules } from "./proxies.ts";
+import type { UpgradeableToken } from "./proxies.ts";
 import type { SecondPrices } from "./reference-prices.ts";
 import { draftTripwires } from "./tripwires.ts";
 import { lendingOf } from "./lending.ts";
@@ -36,6 +38,7 @@ export interface Decided {
   readonly modelFeeds?: Readonly<Record<string, Hex>>;
   readonly withPool: boolean;
   readonly bounds: readonly BoundChoice[];
+  readonly proxies: readonly UpgradeableToken[];
   /** By the reserve's name; null if they are switched off. */
   readonly caps: Readonly<Record<string, CapsParameters>> | null;
 }
@@ -123,6 +126,12 @@ export async function fileOf(choices: readonly Choice[], decided: Decided): Prom
     readers: false,
     oracle: example.oracle,
     reserves: section((one) => isListed(one) && reserveOf(one, decided)),
+    ...(decided.proxies.length > 0 && {
+      ownRules: draftOwnRules(
+        decided.proxies,
+        choices.filter(isListed).map(({ reserve }) => reserve),
+      ),
+    }),
     ...(modelFeeds.length > 0 && { modelFeeds: Object.fromEntries(modelFeeds) }),
     steward: section((one) => stewardOf(example.steward.WETH, one, quorum, market)),
     guardian: section((one) => {

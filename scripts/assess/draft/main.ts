@@ -26,6 +26,7 @@ import { findSecondPrices } from "./reference-prices.ts";
 import { fileOf } from "./file.ts";
 import type { Decided } from "./file.ts";
 import { lendingOf } from "./lending.ts";
+import { describeProxies, findProxies } from "./proxies.ts";
 import { readAnyMarket } from "./read-market.ts";
 import { describeTripwires } from "./tripwires.ts";
 import { readPrices } from "./prices.ts";
@@ -98,6 +99,7 @@ async function decide(chain: Chain, members: Decided["members"], options: Assess
     modelFeeds: findModelFeeds(reserves, chainId, options),
     caps: options["no-caps"] || market.caps === undefined ? null : draftCaps(cappable, market.caps),
     bounds: await chooseBounds(market, seconds, chain, { block, at }),
+    proxies: await findProxies(reserves.filter(backsLoans), chain, at),
     withPool: depths.length > 0,
   };
   const shipped = members.flatMap(({ model }) => (typeof model === "string" ? model : []));
@@ -198,6 +200,7 @@ function inWords(file: string, choices: readonly Choice[], decided: Decided, opt
       ? `No fall's score stops new loans: ${whyUnstopped}.`
       : `In a fall of ${main.reserve.name}, the largest scored collateral, the guardian stops ${stopped}.`,
     ...describeTripwires([...steered, ...guarded], decided),
+    ...describeProxies(decided.proxies),
     ...describeBounds(decided.bounds),
     ...describeCaps(market.reserves, decided.caps, market.caps),
     ...trueOf([

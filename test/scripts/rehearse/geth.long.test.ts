@@ -136,7 +136,7 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     const { code, report, drills, passed, failures } = await place.rehearse(onAave());
 
     expect(failures).to.deep.equal([]);
-    expect([code, passed]).to.deep.equal([0, DRILL_NAMES]);
+    expect([code, passed]).to.deep.equal([0, DRILL_NAMES.filter((name) => name !== "own-rules")]);
     expect(report.parameters.sha256).to.equal(createHash("sha256").update(place.read(file)).digest("hex"));
     expect(place.read(".breakwater/rehearsal/report.html")).to.contain(report.block.hash).and.contain("<svg");
 
@@ -172,7 +172,7 @@ describe("A fork of a real geth behind a limited endpoint", function () {
     expect(failures).to.deep.equal([]);
     expect([code, passed]).to.deep.equal([
       0,
-      DRILL_NAMES.filter((name) => !["bounds", "proposals", "gate"].includes(name)),
+      DRILL_NAMES.filter((name) => !["bounds", "own-rules", "proposals", "gate"].includes(name)),
     ]);
     expect(drills["tripled-price"].figures).to.have.nested.property("trials[0].isRestored", true);
   });
