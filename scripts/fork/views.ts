@@ -55,12 +55,18 @@ export function createViews(source: Source) {
     return answer;
   }
 
+  /** Such a contract has no older logs, however few of those the source gives. */
+  const isNewContract = async ({ address }: LogFilter): Promise<boolean> =>
+    typeof address === "string" &&
+    blank.has(address.toLowerCase()) &&
+    (await source.request("eth_getCode", [address, "latest"])) === "0x";
+
   async function findLogs(local: RpcSource, filter: LogFilter): Promise<unknown> {
     const { number } = source.block;
     const from = toBlockNumber(filter.fromBlock, Infinity);
     if (from > number) return local.request({ method: "eth_getLogs", params: [filter] });
 
-    const older = (await source.logs.findForFork(filter)) as unknown[];
+    const older = (await isNewContract(filter)) ? [] : ((await source.logs.findForFork(filter)) as unknown[]);
     if (toBlockNumber(filter.toBlock, Infinity) <= number) return older;
 
     const params = [{ ...filter, fromBlock: quantity(number + 1) }];

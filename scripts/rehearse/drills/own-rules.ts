@@ -19,6 +19,7 @@ import { trueOf } from "../../../committee/lib/words.ts";
 import type { Fork } from "../../fork/chain.ts";
 import type { Clock } from "../../fork/clock.ts";
 import { FREEZE, readRung } from "../../fork/freeze.ts";
+import { findOldestLogs } from "../../fork/logs.ts";
 import type { System } from "../../fork/system.ts";
 import { toRpcSource } from "../../fork/views.ts";
 import { askChain, openRpcOn } from "../../local-chain/rpc.ts";
@@ -31,7 +32,7 @@ const recordSchema = z.object({ ownRules: ownRulesSchema.default([]) });
 
 /** The nodes get so many blocks, and one more for each asset, since each order takes one on the fork. */
 const BLOCKS = 8;
-const BLOCK_MS = 2_000;
+const BLOCK_MS = 4_000;
 
 interface Trial {
   readonly name: string;
@@ -123,10 +124,13 @@ export async function tryOwnRules(system: System): Promise<Findings> {
     awaitReaction(system, clock, standIns),
   );
 
+  // On a source that gives the logs of few blocks at a time, a day of them takes thousands of requests.
+  const hasLogs = findOldestLogs((await fork.source.readLimits()).logSpan, fork.source.block.number) === 0;
+
   const trials: Trial[] = [];
   for (const rule of rules) {
     const { name, mode, assets, chainId = fork.source.chainId } = rule;
-    const isRead = chainId === fork.source.chainId;
+    const isRead = chainId === fork.source.chainId && (rule.event === undefined || hasLogs);
     const unfrozen = assets.filter((asset) => mode === "act" && open.has(asset));
 
     const failures = trueOf([
@@ -153,7 +157,7 @@ function report(trials: readonly Trial[]): Findings {
     failures: trials.flatMap(({ failures }) => failures),
     caveats: trueOf([
       unread.length > 0 &&
-        `The sources of ${listed(unread)} are on other chains, and were not read: doctor reads them.`,
+        `The sources of ${listed(unread)} were not read, because they are on another chain or need more logs than the endpoint gives: doctor reads them.`,
     ]),
     notes: [
       "The drill cannot tell whether the real contract ever emits a rule's event: check its signature.",

@@ -1,9 +1,9 @@
-import { globSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { SLOTS } from "../../../committee/proposals/simulation/watch.ts";
+import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 import { aPoolWithALoan } from "../../fixtures/adapters/compoundV2World.ts";
-import { readRefusal } from "../../fixtures/aGate.ts";
 import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
 import { passWeeks } from "../../fixtures/fork/feeds.ts";
@@ -24,42 +24,38 @@ describe("A rehearsal of the DAO's own rules", function () {
 
     const server = await aNarrowEndpoint(connection);
     const place = aWorkplace();
-    const rehearse = () => place.rehearse(["--fork", server.url, "--pool", pool.address], "own-rules");
-    const state = (...rules: object[]): void => {
-      place.edit(globSync("pool-*.json", { cwd: place.folder })[0]!, (json: Drafted) => {
-        json.ownRules = rules.map((rule) => ({
-          contract: wbtc.asset,
-          mode: "act",
-          assets: ["WBTC"],
-          ...rule,
-        }));
+    const rehearse = () => place.rehearse(["--fork", server.url, "--parameters", "pool.json"], "own-rules");
+    const add = (...rules: object[]): void => {
+      place.edit("pool.json", ({ ownRules }: Drafted) => {
+        ownRules.push(
+          ...rules.map((rule) => ({ contract: wbtc.asset, mode: "act", assets: ["WBTC"], ...rule })),
+        );
       });
     };
 
     try {
-      const drafted = await rehearse();
-      expect([drafted.passed, drafted.failures]).to.deep.equal([["own-rules"], []]);
-      expect(drafted.drills["own-rules"].table?.rows).to.deep.equal([
-        ["WBTC code", "an alert"],
-        ["WBTC admin", "an alert"],
-      ]);
-
-      state(
+      await place.run("assess", "--rpc", server.url, "--pool", pool.address, "--parameters", "pool.json");
+      add(
         { name: "bridge", chainId: 10, view: "paused()", changesFrom: false },
         { name: "upgrade", event: "Upgraded(address indexed)", assets: ["WETH"] },
         { name: "outdated", view: "decimals()", changesFrom: 3, mode: "alert" },
       );
+
       const { drills, report, failures } = await rehearse();
-      expect(drills["own-rules"].table?.rows.map(([, result]) => result)).to.deep.equal([
-        "an alert and a freeze",
-        "an alert and a freeze",
-        "failed",
+      expect(drills["own-rules"].table?.rows, failures.join()).to.deep.equal([
+        ["WBTC code", "an alert"],
+        ["WBTC admin", "an alert"],
+        ["bridge", "an alert and a freeze"],
+        ["upgrade", "an alert and a freeze"],
+        ["outdated", "failed"],
       ]);
       expect(failures.join()).to.contain("instead of 3");
-      expect(report.verdict).to.contain('"bridge" are on other chains');
+      expect(report.verdict).to.match(/"bridge".*"upgrade" were not read/);
 
-      state({ name: "typo", slot: 0, changesFrom: 0, assets: ["WBTX"] });
-      expect(await readRefusal(rehearse())).to.contain('names WBTX, which "reserves" lacks');
+      add({ name: "typo", slot: 0, changesFrom: 0, assets: ["WBTX"] });
+      expect(() => readNetworkParameters(join(place.folder, "pool.json"))).to.throw(
+        'names WBTX, which "reserves" lacks',
+      );
     } finally {
       await server.close();
       place.remove();
