@@ -1,8 +1,6 @@
-import { join } from "node:path";
 import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { SLOTS } from "../../../committee/proposals/simulation/watch.ts";
-import { readNetworkParameters } from "../../../scripts/deploy/network-parameters.ts";
 import { aPoolWithALoan } from "../../fixtures/adapters/compoundV2World.ts";
 import { aHighChain, aNarrowEndpoint } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { aWorkplace } from "../../fixtures/fork/aWorkplace.ts";
@@ -51,11 +49,6 @@ describe("A rehearsal of the DAO's own rules", function () {
       ]);
       expect(failures.join()).to.contain("instead of 3");
       expect(report.verdict).to.match(/"bridge".*"upgrade" were not read/);
-
-      add({ name: "typo", slot: 0, changesFrom: 0, assets: ["WBTX"] });
-      expect(() => readNetworkParameters(join(place.folder, "pool.json"))).to.throw(
-        'names WBTX, which "reserves" lacks',
-      );
     } finally {
       await server.close();
       place.remove();

@@ -17,11 +17,14 @@ import type { OwnReading, Verdict } from "../../../../committee/jobs/tripwires/o
 import { systemClock } from "../../../../committee/lib/clock.ts";
 import { messageOf } from "../../../../committee/lib/errors.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
+import { readJsonFile } from "../../../../committee/lib/json-file.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { createMetrics } from "../../../../committee/lib/metrics.ts";
 import { faultsOf } from "../../../../committee/lib/schema.ts";
 import { SLOTS } from "../../../../committee/proposals/simulation/watch.ts";
+import { modelNames } from "../../../../committee/scoring/shipped-models.ts";
 import { draftOwnRules, findProxies } from "../../../../scripts/assess/draft/proxies.ts";
+import { readNetworkParameters } from "../../../../scripts/deploy/network-parameters.ts";
 import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
@@ -63,6 +66,30 @@ describe("A rule of the DAO's own", () => {
         fault,
       );
     });
+
+  it("is refused in the parameters for an unknown symbol, and for an asset that it could not freeze", () => {
+    const file = "deployments/parameters/ethereum.json";
+    const source = readJsonFile(file);
+    const members = Array.from("1234567", (digit) => ({
+      signer: `0x${digit.repeat(40)}`,
+      model: modelNames()[0],
+    }));
+    const committee = { ...(source.json as { committee: object }).committee, members };
+    const read = (symbol: string, more = {}) => {
+      const ownRules = [{ ...BASE, slot: 0, changesFrom: 0, mode: "act", assets: [symbol] }];
+      return readNetworkParameters(file, {
+        ...source,
+        json: { ...(source.json as object), committee, ownRules, ...more },
+      });
+    };
+    const { guardian } = source.json as { guardian: Record<string, object> };
+
+    expect(read("WETH").parameters.ownRules).to.have.length(1);
+    expect(() => read("WETX")).to.throw('names WETX, which "reserves" lacks');
+    expect(() =>
+      read("WETH", { guardian: { ...guardian, WETH: { ...guardian["WETH"], emergency: null } } }),
+    ).to.throw("cannot freeze WETH");
+  });
 
   it("trips beyond a view's limit once that is confirmed, and not on the limit itself", async () => {
     const { token, chain, watch } = await aBridge();
