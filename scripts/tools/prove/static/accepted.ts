@@ -79,7 +79,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "A rate is what is streamed; what its division drops, less than a unit a second, is the pool's.",
   },
   "incorrect-equality": {
-    "PriceHolds._begin": "Zero stands for no hold, and is no time of a block.",
+    "PriceHolds._begin, PriceHolds.isInForce": "Zero stands for no hold, and is no time of a block.",
     "PriceBound._bound": "Zero stands for no ceiling, and is no amount.",
     "PriceBound._findBounds": "It compares an enum, and a rate with the zero that stands for none.",
     "PriceBound._requireFit": "It compares an enum.",
@@ -169,7 +169,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "OpenZeppelin's governor calls them where it decides a vote.",
   },
   "calls-loop": {
-    "AaveV3HoldingAdapter._configurator, AaveV3HoldingAdapter._pool, AaveV3HoldingAdapter._isOpen, AaveV3HoldingAdapter._isRestInForce, AaveV3HoldingAdapter._listNeeded, AaveV3HoldingAdapter._moveGrace, AaveV3HoldingAdapter._noteOthersGrace, AaveV3HoldingAdapter._read, AaveV3HoldingAdapter._write, AaveV3HoldingAdapter.debtOf, AaveV3HoldingAdapter.subjects, CometV3HoldingAdapter._read, CometV3HoldingAdapter._write, VenusHoldingAdapter._listNeeded, VenusHoldingAdapter._minter, VenusHoldingAdapter._read, VenusHoldingAdapter._write":
+    "AaveV3HoldingAdapter._configurator, AaveV3HoldingAdapter._isOpen, AaveV3HoldingAdapter._isRestInForce, AaveV3HoldingAdapter._listNeeded, AaveV3HoldingAdapter._moveGrace, AaveV3HoldingAdapter._noteOthersGrace, AaveV3HoldingAdapter._read, AaveV3HoldingAdapter._write, AaveV3HoldingAdapter.debtOf, AaveV3HoldingAdapter.subjects, CometV3HoldingAdapter._read, CometV3HoldingAdapter._write, VenusHoldingAdapter._listNeeded, VenusHoldingAdapter._minter, VenusHoldingAdapter._read, VenusHoldingAdapter._write":
       "A hold must set all of its switches or none. Only the pool's admin lists reserves and markets.",
     "PriceHolds._endExpired, PriceHolds._hasAuthority":
       "It asks the guardian once for each running hold, which only a quorum orders.",
@@ -349,6 +349,7 @@ export const ACCEPTED: Readonly<Record<string, Readonly<Record<string, string>>>
       "The balances before are what the move is measured against, and must be old; every entry point is non-reentrant, and what the vaults do meanwhile is what is judged.",
   },
   "reentrancy-no-eth": {
+    "AaveV3HoldingAdapter._moveGrace": "It calls only Aave's configurator, which calls nobody back.",
     "PauseGuardian.emergencyRaise, PauseGuardian.raiseOne":
       "Only the pool shows afterwards which rungs have had their effect. Both run under the guard against reentry, with an adapter that the DAO has named.",
     "GovernorRehearsal.fallback": "It calls its own `touch`, which only emits an event.",
