@@ -1,21 +1,29 @@
 // docs/operators.md, followed by four operators who share no folder, on a chain with Sepolia's id.
 import { readFileSync, rmSync } from "node:fs";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { computeAddress, parseEther } from "ethers";
 import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
+import type { CommitteeStatus } from "../../committee/page/status/types.ts";
 import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import type { RpcServer } from "../../scripts/local-chain/rpc.ts";
+import type { DemoToken } from "../../types/ethers-contracts/index.ts";
 import { anOperator } from "../fixtures/anOperator.ts";
 import type { Operator } from "../fixtures/anOperator.ts";
 import { aRemoteSigner } from "../fixtures/aRemoteSigner.ts";
+import { RUNG } from "../fixtures/deployHooks.ts";
 import { FILE, KEYS, aTrial } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
 
 const SEPOLIA = 11_155_111;
 const RECORD = "deployments/trial/deployment.json";
-const WEBHOOK = "http://127.0.0.1:1/hooks/secret-key";
+const ARBITRUM = 42_161;
 
 interface DeploymentRecord {
   contracts: Record<string, { address: string }>;
@@ -34,12 +42,29 @@ describe("Going live with four operators", function () {
   /** Each round that has begun since the first score, and whether it got one. */
   const rounds: boolean[] = [];
 
+  const alerts: { event: string; text: string }[] = [];
+  const receiver = createServer((request, response) => {
+    void json(request).then((alert) => {
+      alerts.push(alert as (typeof alerts)[number]);
+      response.end();
+    });
+  });
+  let webhook: string;
+  let other: { connection: NetworkConnection; server: RpcServer; bridge: DemoToken };
+
   const readRecord = () => dao.read(RECORD) as DeploymentRecord;
 
   before(async () => {
     connection = await network.create({ override: { chainId: SEPOLIA } });
     server = await serveRpc(connection.provider, 0);
     dao = await aTrial(`http://127.0.0.1:${server.port}`);
+
+    await once(receiver.listen(0, "127.0.0.1"), "listening");
+    webhook = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}/secret-key`;
+
+    const second = await network.create({ override: { chainId: ARBITRUM } });
+    const bridge = await second.ethers.deployContract("DemoToken", ["Bridged LINK", "LINK", 18]);
+    other = { connection: second, server: await serveRpc(second.provider, 0), bridge };
 
     // The DAO's parameters, before it has members. LINK comes later.
     dao.edit((file) => {
@@ -52,7 +77,8 @@ describe("Going live with four operators", function () {
 
   after(async () => {
     await Promise.all(everybody.map((operator) => operator.remove()));
-    await server.close();
+    await Promise.all([server.close(), other.server.close()]);
+    receiver.close();
     rmSync(dao.folder, { recursive: true });
   });
 
@@ -73,7 +99,7 @@ describe("Going live with four operators", function () {
   /** Resolves with what `doctor` has said. */
   async function setUp(operator: Operator): Promise<string> {
     operator.receive(join(dao.folder, RECORD));
-    const own = ["--keys", "keys", "--rpc", dao.url, "--webhook", WEBHOOK];
+    const own = ["--keys", "keys", "--rpc", dao.url, "--webhook", webhook];
     await operator.command("config", "--deployment", "deployment.json", ...own);
     const examined = await operator.command("doctor", "--config", "node.json");
 
@@ -109,6 +135,26 @@ describe("Going live with four operators", function () {
     return contributors;
   }
 
+  async function readRung(symbol: string): Promise<bigint> {
+    const { contracts, markets } = readRecord();
+    const guardian = await connection.ethers.getContractAt(
+      "PauseGuardian",
+      contracts["PauseGuardian"]!.address,
+    );
+
+    return (await guardian.preview(markets[symbol]!.marketId))[0];
+  }
+
+  /** Rejects with its words where the committee could not act. */
+  const showStatus = (...options: string[]): Promise<string> =>
+    dao.run("status", "--deployment", RECORD, ...options);
+
+  /** Both chains get a block, at the same time. */
+  async function mineBoth(): Promise<void> {
+    const now = await connection.networkHelpers.time.increase(12);
+    await other.connection.networkHelpers.time.increaseTo(now);
+  }
+
   /** The timelock's delay is an hour, so two pass. */
   async function executeChange(): Promise<void> {
     await passHour();
@@ -123,6 +169,8 @@ describe("Going live with four operators", function () {
     await seat(operators);
     await dao.deploy("deployer");
     const proposal = readFileSync(join(dao.folder, "deployments/trial/proposal/proposal.md"), "utf8");
+    expect(await showStatus().catch(String)).to.contain("No policy lets members freeze anything");
+
     const signer = await aRemoteSigner(KEYS.dao, SEPOLIA);
     await dao.run("deploy", "--parameters", FILE, ...signer.options, "--send").finally(signer.close);
     expect(await dao.check()).to.contain("Everything is live as it was reviewed.");
@@ -137,6 +185,31 @@ describe("Going live with four operators", function () {
     expect(await passHour()).to.equal(4n);
     for (const { commands } of operators)
       expect(commands).to.deep.equal(["keys", "config", "doctor", "node"]);
+  });
+
+  it("shows the whole committee, and what one node hears of it", async () => {
+    const { listen } = operators[0]!.readConfig().http;
+    const {
+      members,
+      network: heard,
+      markets,
+      problems,
+    } = JSON.parse(await showStatus("--node", listen, "--json")) as CommitteeStatus;
+    const round = Math.floor((await connection.networkHelpers.time.latest()) / 3_600);
+
+    expect(problems).to.deep.equal([]);
+    expect(members.map(({ lastRound, gas }) => [lastRound, gas?.paysForFreeze])).to.deep.equal(
+      Array(4).fill([round, true]),
+    );
+    expect(markets.find(({ name }) => name === "WETH")?.scoreBps).to.be.above(0);
+    expect(heard?.connected).to.deep.equal([0, 1, 2, 3]);
+    expect(heard?.assets.find(({ name }) => name === "WETH")?.wouldFreeze).to.include({
+      "price-jump": 4,
+      "price-gap": 0,
+    });
+    expect(await (await fetch(`http://${listen}/metrics`)).text()).to.match(
+      /^breakwater_ltv_bps\{.*\} \d{4}$/m,
+    );
   });
 
   it("warns of a change that can lose the quorum", async () => {
@@ -166,7 +239,7 @@ describe("Going live with four operators", function () {
       expect(await update(operator))
         .to.contain(`"${newcomer.address}"`)
         .and.not.contain("secret-key");
-      expect(operator.readConfig().alerts?.webhook).to.equal(WEBHOOK);
+      expect(operator.readConfig().alerts?.webhook).to.equal(webhook);
     }
     expect(await passHour(), "while the change waits").to.equal(4n);
 
@@ -180,7 +253,7 @@ describe("Going live with four operators", function () {
     expect(await newcomer.listFailing()).not.to.include.members(["membership"]);
   });
 
-  it("adds an asset with its references", async () => {
+  it("adds an asset with its references, and a rule on its bridge", async () => {
     const { steward, guardian, reserves } = dao.reviewed;
     const references: string[] = [];
     for (let count = 0; count < 3; count++) {
@@ -198,16 +271,68 @@ describe("Going live with four operators", function () {
       file.steward["LINK"] = steward["LINK"];
       file.guardian["LINK"] = guardian["LINK"];
       Object.assign(file.reserves["LINK"]!, { secondPrices: { feeds: references }, blind: undefined });
+
+      const bridge = {
+        chainId: ARBITRUM,
+        contract: other.bridge.target,
+        view: "totalSupply()",
+        changesFrom: 0,
+      };
+      Object.assign(file, { ownRules: [{ name: "LINK bridge", ...bridge, mode: "act", assets: ["LINK"] }] });
     });
     await dao.deploy("dao");
     for (const operator of operators)
-      expect((await update(operator)).toLowerCase()).to.contain(references[0]!.toLowerCase());
+      expect(
+        (await update(operator, "--other-rpc", `http://127.0.0.1:${other.server.port}`)).toLowerCase(),
+      ).to.contain(references[0]!.toLowerCase());
 
     await executeChange();
     expect(await passHour("LINK")).to.equal(4n);
   });
 
-  it("has missed no round", () => {
+  it("pauses an asset by approvals", async () => {
+    const [proposer, ...others] = operators as [Operator, ...Operator[]];
+    const order = [
+      "--market",
+      "WBTC",
+      "--rung",
+      "pause",
+      "--reason",
+      "Its custodian has stopped redemptions.",
+    ];
+    await proposer.command("propose-pause", "--config", "node.json", ...order, "--yes");
+
+    const listTold = () => alerts.filter(({ text }) => text.includes("approve-pause"));
+    await eventually("the other nodes' alerts", () => listTold().length >= 3);
+    const { text } = listTold()[0]!;
+    expect(text).to.contain("WBTC").and.contain("Its custodian has stopped redemptions.");
+
+    const [id] = /0x[\da-f]{16}\b/.exec(text.slice(text.indexOf("approve-pause")))!;
+    await others[0]!.command("approve-pause", "--config", "node.json", id, "--yes");
+    expect(await readRung("WBTC"), "with two of three signatures").to.equal(RUNG.none);
+
+    await others[1]!.command("approve-pause", "--config", "node.json", id, "--yes");
+    await eventually("the pause", async () => (await readRung("WBTC")) === RUNG.pause);
+  });
+
+  it("freezes on a change at the bridge on the second chain", async () => {
+    for (let block = 0; block < 3; block++) await mineBoth();
+    expect(await readRung("LINK")).to.equal(RUNG.none);
+
+    await other.bridge.mint(other.bridge, parseEther("1000000"));
+    await eventually("the freeze", async () => {
+      await mineBoth();
+      await delay(1_000);
+
+      return (await readRung("LINK")) === RUNG.freeze;
+    });
+    expect(await showStatus().catch(String))
+      .to.contain("LINK is frozen.")
+      .and.contain("WBTC is paused.");
+  });
+
+  it("has missed no round", async () => {
+    await passHour();
     expect(rounds).to.have.length.above(6).and.not.include(false);
   });
 });
