@@ -75,6 +75,16 @@ async function execute(args: Arguments): Promise<boolean> {
       return hasSeat(config)
         ? (await import("./commands/doctor/doctor.ts")).diagnose(config, args.testAlert)
         : (await import("./commands/doctor/seatless.ts")).diagnoseSeatless(config, args.testAlert);
+    case "propose-pause":
+      await (
+        await import("./commands/orders/approvals.ts")
+      ).runProposePause(requireSeat(config, args.command), args);
+      return true;
+    case "approve-pause":
+      await (
+        await import("./commands/orders/approvals.ts")
+      ).runApprovePause(requireSeat(config, args.command), args);
+      return true;
     case "sign-pause":
       await (
         await import("./commands/orders/commands.ts")

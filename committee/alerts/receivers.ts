@@ -16,6 +16,8 @@ export interface Fields {
   readonly rule?: string;
   /** Of an alert about a restriction: the switch or the parameter. */
   readonly restriction?: string;
+  /** Of an alert about an emergency order that waits for operators: its id. */
+  readonly order?: Hex;
   /** Of an alert about a health check. */
   readonly check?: string;
   /** Of an alert about a proposal: its market id, whether it needs a person, and its page in the web app. */
@@ -66,12 +68,24 @@ export function lackOf({ form, url }: Receiver): string | null {
 }
 
 /**
- * The same for all alerts about one trip, blindness, restriction or failing check, from its beginning to its end. Each alert about
+ * The same for all alerts about one trip, blindness, restriction, order or failing check, from its beginning to its end. Each alert about
  * a proposal is a subject of its own, because a pager calls only once for a subject.
  */
-export const subjectOf = ({ chainId, pool, asset, rule, restriction, check, proposal, text }: Fields): Hex =>
+export const subjectOf = ({
+  chainId,
+  pool,
+  asset,
+  rule,
+  restriction,
+  check,
+  order,
+  proposal,
+  text,
+}: Fields): Hex =>
   id(
-    [chainId, pool, asset, rule ?? restriction ?? check ?? (proposal && `${proposal} ${text}`)].join(" "),
+    [chainId, pool, asset, rule ?? restriction ?? check ?? order ?? (proposal && `${proposal} ${text}`)].join(
+      " ",
+    ),
   ) as Hex;
 
 const ENDS: readonly string[] = [
@@ -81,6 +95,7 @@ const ENDS: readonly string[] = [
   "hold.ended",
   "restriction.ended",
   "check.recovered",
+  "order.ended",
 ];
 
 export const isEnd = ({ event }: Fields): boolean => ENDS.includes(event);
@@ -134,7 +149,8 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
   }),
   // prometheus/alertmanager, docs/alerts_api.md. Labels are an alert's identity, so none changes while it lasts.
   alertmanager: (alert) => {
-    const { text, node, chainId, pool, asset, rule, restriction, check, proposal, link } = alert.fields;
+    const { text, node, chainId, pool, asset, rule, restriction, check, order, proposal, link } =
+      alert.fields;
     const name = nameOf(alert.fields);
     const severity = isUrgent(alert.fields) ? "page" : "ticket";
     const labels = {
@@ -147,6 +163,7 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
       rule,
       restriction,
       check,
+      order,
       ...(proposal !== undefined && { proposal, subject: subjectOf(alert.fields) }),
     };
     return [{ labels, annotations: { summary: text }, generatorURL: link, ...spanOf(alert) }];
@@ -154,10 +171,11 @@ const BODIES: Readonly<Record<Form, (alert: Alert, url: URL) => unknown>> = {
 };
 
 /** As in committee/operations/alerts.yml. */
-function nameOf({ event, asset, rule, restriction, check, proposal }: Fields): string {
+function nameOf({ event, asset, rule, restriction, check, order, proposal }: Fields): string {
   if (event === TEST_EVENT) return "Test";
   if (proposal !== undefined) return "Proposal";
   if (check !== undefined) return "CannotAct";
+  if (order !== undefined) return "OrderWaiting";
   if (restriction !== undefined) return "Restricted";
   if (rule !== undefined) return "TripwireTripped";
   return asset === undefined ? "TripwiresBlind" : "AssetBlind";

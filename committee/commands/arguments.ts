@@ -9,6 +9,22 @@ import { config, keys } from "./config/arguments.ts";
 
 const REASON = text("TEXT", "a sentence that says why", /\S/);
 
+const MARKET_OR_SYMBOL = text(
+  "SYMBOL",
+  "a market's id, 0x and 64 hexadecimal digits, or its asset's symbol",
+  /^(0x[0-9a-fA-F]{64}|(?!0x[0-9a-fA-F]*$)\S.{0,31})$/,
+);
+
+const ORDER_TERMS = {
+  market: { value: MARKET_OR_SYMBOL, about: "the asset to stop, or the id of its market" },
+  rung: {
+    value: oneOf("RUNG", ["borrow-off", "ltv-zero", "freeze", "pause"]),
+    about: "borrow-off, ltv-zero, freeze or pause",
+  },
+} as const;
+
+const YES = { about: "sign without asking" } as const;
+
 const PAGE = text("URL", "an http:// or https:// URL", /^https?:\/\/\S+$/);
 
 /** Ten digits are seconds from 2001 to 2286: milliseconds have more, and numbers of blocks have fewer. */
@@ -31,14 +47,16 @@ const run = defineCommand({
   call: NODE,
   about: `Runs a node until SIGINT or SIGTERM: a member of a committee, or a node without a seat. Other commands, each with its own --help:
 
-  ${NODE} keeper      repays protected loans; needs no node.json
-  ${NODE} keys        makes the keys of a new node
-  ${NODE} config      writes node.json for a deployment
-  ${NODE} doctor      checks keys, model, chain, roster and peers, or your own ONNX file, then ends
-  ${NODE} verify      computes the scores of a report, or the evidence of an order, again
-  ${NODE} explain     says why a market has its score
-  ${NODE} sign-pause  signs an emergency order with the report key
-  ${NODE} send-pause  submits the order that a quorum has signed
+  ${NODE} keeper         repays protected loans; needs no node.json
+  ${NODE} keys           makes the keys of a new node
+  ${NODE} config         writes node.json for a deployment
+  ${NODE} doctor         checks keys, model, chain, roster and peers, or your own ONNX file, then ends
+  ${NODE} verify         computes the scores of a report, or the evidence of an order, again
+  ${NODE} explain        says why a market has its score
+  ${NODE} propose-pause  proposes an emergency order to the other operators
+  ${NODE} approve-pause  approves such an order, or lists those that wait
+  ${NODE} sign-pause     signs an emergency order into a file
+  ${NODE} send-pause     submits the order that a quorum has signed
 
 Exit codes: 0 a clean end; 1 an unexpected error, or a score that differs from what was signed; 2 the command line is wrong, the
 node may not run as it is configured, or the order is refused.`,
@@ -93,24 +111,50 @@ no capital: only a key with gas money, which "${NODE} keys --keeper --out keys" 
   }) => ({ ...named, passwordFile, sendUrls, pollMs, stallMs, dryRun, exitWhenStdinCloses }),
 });
 
+const proposePause = defineCommand({
+  call: `${NODE} propose-pause`,
+  about: `Signs a new emergency order with the report key, once you have read it and typed "yes", and hands it to your running node.
+The other members' nodes then alert their operators, who approve it with approve-pause.`,
+  options: {
+    ...CONFIG,
+    market: { ...ORDER_TERMS.market, required: true },
+    rung: { ...ORDER_TERMS.rung, required: true },
+    reason: { value: REASON, required: true, about: "why, in one line; the other operators read it" },
+    yes: YES,
+  },
+  example: '--config node.json --market LINK --rung freeze --reason "The feed is manipulated."',
+  read: (values) => values,
+});
+
+const approvePause = defineCommand({
+  call: `${NODE} approve-pause`,
+  about: `Signs the emergency order that another operator has proposed, once you have read it and typed "yes", and hands the signature to
+your running node. The quorum's last signature sends the order. Without ID, it lists the orders that wait.`,
+  options: { ...CONFIG, yes: YES },
+  words: "[ID]",
+  example: "--config node.json 0x5f0c1d2e3a4b6c7d",
+  read: ({ config, yes }, [id, ...others]) => {
+    if (id === undefined && yes) throw new UsageError("--yes needs the id of an order");
+    if (id !== undefined && (!isHex(id, 8) || others.length > 0))
+      throw new UsageError("Name one order by the id in its alert, 0x and 16 hexadecimal digits");
+    return { config, yes, id: id && lowerHex(id) };
+  },
+});
+
 const signPause = defineCommand({
   call: `${NODE} sign-pause`,
   about: `Signs an emergency order with the report key, once you have read it and typed "yes". An order is new, of --market, --rung
 and --reason, or with --order the one that another member has signed.`,
   options: {
     ...CONFIG,
-    market: { value: MARKET, about: "the market to stop" },
-    rung: {
-      value: oneOf("RUNG", ["borrow-off", "ltv-zero", "freeze", "pause"]),
-      about: "borrow-off, ltv-zero, freeze or pause",
-    },
+    ...ORDER_TERMS,
     reason: { value: REASON, about: "why; its hash is signed, the text goes with the file" },
     until: { value: TIME, about: "last moment of use (default as long as the policy allows)" },
     order: { value: FILE, about: "a signed order of another member, instead of the four above" },
     out: { value: FILE, about: "where the signed order is written, a new file (default standard output)" },
-    yes: { about: "sign without asking" },
+    yes: YES,
   },
-  example: '--config node.json --market 0x... --rung freeze --reason "The feed is manipulated."',
+  example: '--config node.json --market LINK --rung freeze --reason "The feed is manipulated."',
   read: ({ config, out, yes, order, ...terms }) => {
     const given = { config, out, yes };
     const { market, rung, reason, until = null } = terms;
@@ -118,7 +162,7 @@ and --reason, or with --order the one that another member has signed.`,
       if (market === undefined) throw new UsageError("--market is missing");
       if (rung === undefined) throw new UsageError("--rung is missing");
       if (reason === undefined) throw new UsageError("--reason is missing");
-      return { ...given, request: { marketId: lowerHex(market), rung, reason, validUntil: until } };
+      return { ...given, request: { market, rung, reason, validUntil: until } };
     }
     if (Object.values(terms).every((value) => value === undefined)) return { ...given, request: { order } };
     throw new UsageError("--order holds the whole order: leave --market, --rung, --reason and --until away");
@@ -234,6 +278,8 @@ const COMMANDS = {
   doctor,
   verify,
   explain,
+  "propose-pause": proposePause,
+  "approve-pause": approvePause,
   "sign-pause": signPause,
   "send-pause": sendPause,
 } as const;

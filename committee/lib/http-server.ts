@@ -1,8 +1,9 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
-import type { RequestListener, Server } from "node:http";
+import type { IncomingMessage, RequestListener, Server } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { Socket } from "node:net";
+import { text as readText } from "node:stream/consumers";
 import type { TlsOptions } from "node:tls";
 import { BreakwaterError, messageOf } from "./errors.ts";
 import { toJson } from "./json.ts";
@@ -19,7 +20,15 @@ export interface HealthCheck {
   readonly advice?: string;
 }
 
+/** The emergency orders that wait for operators. */
+export interface OrdersRoute {
+  list(): object;
+  /** Rejects with why it does not take a signed order. */
+  take(signed: string): Promise<object>;
+}
+
 interface HttpPages {
+  readonly orders?: () => OrdersRoute | undefined;
   readonly checks: () => readonly HealthCheck[];
   readonly status: () => object;
   readonly metrics: () => Promise<string>;
@@ -27,21 +36,43 @@ interface HttpPages {
 
 export type StatusServer = Awaited<ReturnType<typeof openServer>>;
 
-/** Serves /livez, /readyz, /status and /metrics. */
+/** Serves /livez, /readyz, /status and /metrics, and /orders for a member. */
 export function startStatusServer(listen: string, pages: HttpPages): Promise<StatusServer> {
   return openServer(listen, { name: "status server", key: "http.listen" }, (request, response) => {
     const path = (request.url ?? "/").split("?")[0] ?? "/";
-    answer(path, request.method ?? "GET", pages)
+    const orders = path === "/orders" ? pages.orders?.() : undefined;
+    (orders ? answerOrders(request, orders) : answer(path, request.method ?? "GET", pages))
       .catch((error: unknown) => [500, { error: messageOf(error) }] as const)
       .then(([code, body]) => {
         const isText = typeof body === "string";
         response.writeHead(code, {
           "content-type": isText ? "text/plain; version=0.0.4" : "application/json",
         });
-        response.end(redact(isText ? body : `${toJson(body)}\n`));
+        const text = isText ? body : `${toJson(body)}\n`;
+        // An order's reason is signed, so not a word of it may change. Errors are redacted where they are caught.
+        response.end(orders ? text : redact(text));
       })
       .catch(() => undefined);
   });
+}
+
+const LARGEST_ORDER_BYTES = 16 * 1024;
+
+async function answerOrders(request: IncomingMessage, orders: OrdersRoute): Promise<[number, object]> {
+  const { method, headers } = request;
+  if (method === "GET" || method === "HEAD") return [200, orders.list()];
+  if (method !== "POST") return [405, { error: "Only GET and POST are answered." }];
+  if (!(Number(headers["content-length"]) <= LARGEST_ORDER_BYTES))
+    return [
+      413,
+      { error: `A signed order states its length, which is ${LARGEST_ORDER_BYTES} bytes at most.` },
+    ];
+
+  try {
+    return [200, await orders.take(await readText(request))];
+  } catch (error) {
+    return [400, { error: messageOf(error) }];
+  }
 }
 
 async function answer(path: string, method: string, pages: HttpPages): Promise<[number, object | string]> {
@@ -56,6 +87,8 @@ async function answer(path: string, method: string, pages: HttpPages): Promise<[
     }
     case "/status":
       return [200, pages.status()];
+    case "/orders":
+      return [404, { error: "Only a member of a committee with a guardian has orders." }];
     case "/metrics":
       return [200, await pages.metrics()];
     default:

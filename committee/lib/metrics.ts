@@ -96,6 +96,9 @@ export const METRICS = {
     "Looks at a lending pool, by how they ended: done, failed.",
     "outcome",
   ),
+  breakwater_orders_waiting: gauge(
+    "Emergency orders that wait for approvals, and that this member has not signed.",
+  ),
   breakwater_restricted: gauge(
     "1 while a restriction stands that has begun since the node first read the pool.",
     "pool",

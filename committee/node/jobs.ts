@@ -5,7 +5,7 @@ import type { WatchedVotes } from "../page/types.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
 import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
-import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
+import type { HealthCheck, OrdersRoute, StatusServer } from "../lib/http-server.ts";
 import type { Block } from "../chain/chain-reader.ts";
 import { assembleKeeper } from "../jobs/deleverager/assemble.ts";
 import type { ProtectionKeeper } from "../jobs/deleverager/keeper.ts";
@@ -50,6 +50,7 @@ export interface NodeView {
       findDao(governor: Hex): Dao | undefined;
     };
     outbox?: Outbox;
+    orders?: OrdersRoute;
   };
   /** Of the public page; null where there is none. */
   readonly pageAddress: string | null;

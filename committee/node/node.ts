@@ -8,6 +8,8 @@ import type { NodeJob, NodeView, OpenJob } from "./jobs.ts";
 import { assembleHooks } from "../jobs/hooks/turns.ts";
 import { LedgerJob } from "../jobs/ledger/job.ts";
 import { assembleVaults } from "../jobs/hooks/vaults/job.ts";
+import { OrdersJob } from "../jobs/orders/job.ts";
+import { guardianOf } from "../jobs/tripwires/plans.ts";
 import { Vitals } from "./vitals.ts";
 import { assembleNetwork } from "../consensus/network/exchange.ts";
 import { openPage } from "../page/state.ts";
@@ -63,6 +65,7 @@ export const MEMBER_JOBS = {
   alerts: ({ deps }, node) => new CheckAlerts(deps, node),
   restrictions: ({ deps }, node) =>
     openRestrictions(deps, node, () => deps.contexts.current?.roster.markets ?? []),
+  orders: openOrders,
   page: ({ deps, rounds, proposals }, node) =>
     servePage(() =>
       openPage({
@@ -134,6 +137,17 @@ function watchGatedGovernors({ deps }: Seat, node: NodeView): NodeJob | null {
     readBook: createBookReader(deps.contexts.pools),
     openCancelJob: (signal) => new CancelJob(deps, signal),
   });
+}
+
+/** It comes after the job that opens the outbox. */
+function openOrders({ deps, channels }: Seat, { running }: NodeView): NodeJob | null {
+  const guardian = guardianOf(deps.config);
+  if (guardian === undefined || running.outbox === undefined) return null;
+
+  const orders = new OrdersJob(deps, channels, guardian, running.outbox);
+  running.orders = orders;
+
+  return orders;
 }
 
 function openVaults({ deps }: Seat): NodeJob | null {

@@ -135,6 +135,7 @@ export class RunningNode implements NodeView {
       checks: () => this.checks(),
       status: () => this.status(),
       metrics: () => this.#measure(),
+      orders: () => this.running.orders,
     });
     for (const job of this.#jobs) await job.listen?.();
 

@@ -106,6 +106,11 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The rule {{ $labels.rule }} trips for {{ $labels.asset }}. Look at the market now.
+      - alert: BreakwaterOrderWaiting
+        expr: breakwater_orders_waiting > 0
+        labels: { severity: page }
+        annotations:
+          summary: Another operator proposes an emergency order. Read it with npx breakwater approve-pause --config node.json.
       - alert: BreakwaterRestricted
         expr: breakwater_restricted{restriction!~"ltv|liquidation threshold|.* cap|emode-off"} == 1
         labels: { severity: page }

@@ -8,6 +8,7 @@ import { openKey } from "../../chain/open-key.ts";
 import type { InputOf } from "../arguments.ts";
 import { withRpc } from "../open-rpc.ts";
 import type { OrderDeps } from "../../consensus/orders/guardian.ts";
+import { findMarketId } from "../../consensus/orders/markets.ts";
 import { OrderError, readOrder, serialiseOrder } from "../../consensus/orders/order.ts";
 import { sendPause } from "../../consensus/orders/send.ts";
 import type { Submitted } from "../../consensus/orders/send.ts";
@@ -15,7 +16,7 @@ import { signPause } from "../../consensus/orders/sign.ts";
 
 type Say = OrderDeps["say"];
 
-const sayTo =
+export const sayTo =
   (stream: NodeJS.WritableStream): Say =>
   (line) => {
     stream.write(`${line}\n`);
@@ -30,10 +31,14 @@ export async function runSignPause(
   const wanted = "order" in request ? { other: readOrder(request.order) } : request;
   const { keys, member } = config;
   const key = await openKey("report key", keys.report, config);
-  const confirm = () => (yes ? Promise.resolve(true) : askOnTerminal());
-  const signed = await withOrders(config, say, (deps) =>
-    signPause(wanted, { ...deps, member, key, confirm }),
-  );
+  const confirm = confirmUnless(yes);
+  const signed = await withOrders(config, say, async (deps) => {
+    const found =
+      "other" in wanted
+        ? wanted
+        : { ...wanted, marketId: await findMarketId(wanted.market, wanted.rung, deps) };
+    return signPause(found, { ...deps, member, key, confirm });
+  });
   const text = serialiseOrder(signed);
   if (out === undefined) {
     process.stdout.write(text);
@@ -71,7 +76,7 @@ function readOrders(files: readonly string[], say: Say): Submitted[] {
   throw new OrderError("ORDER_INVALID", "No file holds a signed order.");
 }
 
-async function withOrders<T>(
+export async function withOrders<T>(
   { chain, timing, pools }: Config,
   say: Say,
   action: (deps: OrderDeps) => Promise<T>,
@@ -85,6 +90,9 @@ async function withOrders<T>(
   const contracts = { ...chain, guardian, pools };
   return withRpc((rpc, signal) => action({ rpc, contracts, say, signal }), chain, timing.rpcTimeoutMs, say);
 }
+
+export const confirmUnless = (yes: boolean) => (): Promise<boolean> =>
+  yes ? Promise.resolve(true) : askOnTerminal();
 
 /** True only for a typed "yes"; an input that ends says no. */
 async function askOnTerminal(): Promise<boolean> {

@@ -12,7 +12,8 @@ import { FileError, readTextFile } from "../../lib/text-file.ts";
 import { recoverSigner } from "../report/verify.ts";
 import type { SignedObservation } from "../report/observation.ts";
 
-type OrderErrorCode = "ORDER_INVALID" | "ORDER_REFUSED" | "ORDER_UNCONFIRMED" | "ORDER_NOT_MINED";
+type OrderErrorCode =
+  "ORDER_INVALID" | "ORDER_REFUSED" | "ORDER_UNCONFIRMED" | "ORDER_NOT_MINED" | "ORDER_NO_NODE";
 
 /** An emergency order cannot be made, signed or sent. */
 export class OrderError extends BreakwaterError<OrderErrorCode> {}

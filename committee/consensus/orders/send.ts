@@ -11,6 +11,7 @@ import { trueOf } from "../../lib/words.ts";
 import type { Block } from "../../chain/chain-reader.ts";
 import { readGuardian } from "./guardian.ts";
 import type { GuardianView, OrderContracts, OrderDeps } from "./guardian.ts";
+import { nameAsset } from "./markets.ts";
 import { OrderError, orderDigest, orderTuple, refusal, refuse, signerOfOrder } from "./order.ts";
 import type { MemberSignature, Order, SignedOrder } from "./order.ts";
 import { describeOrder, faultsOf, faultsOfDomain } from "./terms.ts";
@@ -36,9 +37,27 @@ export async function sendPause(files: readonly Submitted[], deps: SendDeps): Pr
   const { contracts, say } = deps;
   const { order, reason, view, signatures, leftOut } = await chooseOrder(files, deps);
   for (const line of leftOut) say(`Left out: ${line}`);
-  for (const line of describeOrder(order, reason, contracts, view)) say(line);
+  const assetName = await nameAsset(view, deps);
+  for (const line of describeOrder(order, reason, assetName, contracts, view)) say(line);
   say(`Signed by members ${signatures.map(({ member }) => member).join(", ")}.`);
   return submit(order, signatures, deps);
+}
+
+/** The calldata and the gas limit of an order with its signatures, ascending. Rejects with ORDER_REFUSED if it would revert. */
+export async function prepareRaise(
+  order: Order,
+  signatures: readonly MemberSignature[],
+  from: Hex,
+  { rpc, contracts, signal }: OrderDeps,
+): Promise<{ readonly data: Hex; readonly gas: bigint }> {
+  const data = guardianAbi.at(contracts.guardian).emergencyRaise(orderTuple(order), signatures).data;
+  const call = { from, to: contracts.guardian, data };
+  const estimate = await rpc.send("eth_estimateGas", [call, "pending"], signal).catch((error: unknown) => {
+    const why = revertIn(error);
+    throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
+  });
+
+  return { data, gas: addMargin(BigInt(estimate as string)) };
 }
 
 async function submit(
@@ -46,19 +65,13 @@ async function submit(
   signatures: readonly MemberSignature[],
   deps: SendDeps,
 ): Promise<Hex | null> {
-  const { rpc, contracts, gasKey, dryRun, say, signal } = deps;
-  const data = guardianAbi.at(contracts.guardian).emergencyRaise(orderTuple(order), signatures).data;
-  const from = addressOfKey(gasKey);
-  const call = { from, to: contracts.guardian, data };
-  const estimate = await rpc.send("eth_estimateGas", [call, "pending"], signal).catch((error: unknown) => {
-    const why = revertIn(error);
-    throw why === null ? error : refusal([`The guardian would refuse the order: ${why}.`]);
-  });
+  const { gasKey, dryRun, say } = deps;
+  const { data, gas } = await prepareRaise(order, signatures, addressOfKey(gasKey), deps);
   if (dryRun) {
     say("The guardian would act on it. Nothing was sent: this is a dry run.");
     return null;
   }
-  const hash = await sendUntilMined(order.marketId, data, addMargin(BigInt(estimate as string)), deps);
+  const hash = await sendUntilMined(order.marketId, data, gas, deps);
   const { current } = await readGuardian(order, deps);
   say(`Transaction ${hash} is mined; the market stands at ${current} now.`);
   return hash;

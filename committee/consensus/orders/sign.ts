@@ -5,7 +5,8 @@ import { addressOfKey } from "../../lib/keys/keys.ts";
 import type { Key } from "../../lib/keys/keys.ts";
 import { readGuardian } from "./guardian.ts";
 import type { GuardianView, OrderDeps } from "./guardian.ts";
-import { OrderError, orderDigest, orderTuple, reasonHashOf, refuse, signOrder } from "./order.ts";
+import { draftOrder, nameAsset } from "./markets.ts";
+import { OrderError, orderDigest, orderTuple, refuse, signOrder } from "./order.ts";
 import type { Order, Rung, SignedOrder } from "./order.ts";
 import { describeOrder, faultsOf, faultsOfDomain } from "./terms.ts";
 
@@ -37,22 +38,15 @@ export async function signPause(request: SignRequest, deps: SignDeps): Promise<S
   if ("other" in request) refuse(faultsOfDomain("The order", request.other.domain, contracts));
   const about = "other" in request ? request.other.order : { marketId: request.marketId, rung: request.rung };
   const view = await readGuardian(about, deps);
-  const { order, reason } = "other" in request ? request.other : newOrder(request, view);
+  const { order, reason } =
+    "other" in request ? request.other : { ...request, order: draftOrder(request, view) };
   refuse([...faultsOf(order, view), ...faultsOfMember(member, addressOfKey(key), view)]);
   await assertSameDigest(order, deps, view);
-  for (const line of describeOrder(order, reason, contracts, view)) deps.say(line);
+  const assetName = await nameAsset(view, deps);
+  for (const line of describeOrder(order, reason, assetName, contracts, view)) deps.say(line);
   if (!(await deps.confirm())) throw new OrderError("ORDER_UNCONFIRMED", "Nothing was signed.");
   const domain = { chainId: contracts.chainId, guardian: contracts.guardian };
   return { domain, order, reason, signature: await signOrder(domain, order, member, key, deps.signal) };
-}
-
-function newOrder(
-  { marketId, rung, reason, validUntil }: Exclude<SignRequest, { readonly other: SignedOrder }>,
-  { current, nonce, committeeDigest, block, validity }: GuardianView,
-): Pick<SignedOrder, "order" | "reason"> {
-  const until = validUntil ?? block.timestamp + validity;
-  const terms = { marketId, rung, from: current, nonce, validUntil: until, committeeDigest };
-  return { order: { ...terms, reasonHash: reasonHashOf(reason) }, reason };
 }
 
 export function faultsOfMember(member: number, signer: Hex, { members }: GuardianView): string[] {

@@ -1,4 +1,4 @@
-import { trueOf } from "../../lib/words.ts";
+import { printable, trueOf } from "../../lib/words.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { GuardianView, OrderContracts } from "./guardian.ts";
 import { RUNGS } from "./order.ts";
@@ -52,7 +52,7 @@ export function faultsOf(order: Order, view: GuardianView): readonly string[] {
 }
 
 /** A time of the chain as people write it. */
-function instant(seconds: bigint): string {
+export function instant(seconds: bigint): string {
   const date = new Date(Number(seconds) * 1_000);
   return Number.isNaN(date.getTime()) ? `second ${seconds}` : date.toISOString();
 }
@@ -73,20 +73,21 @@ const EFFECTS = {
 export function describeOrder(
   order: Order,
   reason: string,
+  assetName: string,
   { chainId, guardian, pools = [] }: Pick<OrderContracts, "chainId" | "guardian" | "pools">,
   { market, block, ...view }: GuardianView,
 ): readonly string[] {
-  const { target, asset, threshold, horizon } = market;
+  const { target, threshold, horizon } = market;
   const left = minutes(order.validUntil - block.timestamp);
   const protocol = pools.find(({ pool }) => pool === target)?.protocol;
   const effects = { ...EFFECTS, ...(protocol && PROTOCOLS[protocol].words.orders) };
   return [
     `An emergency order to raise a market from ${order.from} to ${order.rung} (${effects[order.rung]}).`,
     `  market    ${order.marketId}`,
-    `            asset ${asset} at ${target}; its event is ${threshold / 100} % within ${horizon / 3_600} h`,
+    `            asset ${assetName} at ${target}; its event is ${threshold / 100} % within ${horizon / 3_600} h`,
     `  guardian  ${guardian} on chain ${chainId}`,
     `  valid     until ${instant(order.validUntil)}, ${left} from block ${block.number}; nonce ${order.nonce}`,
-    `  reason    ${JSON.stringify(reason)}`,
+    `  reason    ${printable(JSON.stringify(reason))}`,
     `  needs     ${view.signers} members of ${view.operators} operators; ${view.raisesLeft} of ${view.budget} raise(s) left in ${hours(view.budgetPeriod)}`,
     "  Anyone who holds enough signatures can use it. Only the DAO lowers the ladder again.",
   ];

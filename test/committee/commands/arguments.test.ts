@@ -44,7 +44,7 @@ describe("The command line of the node", () => {
   });
 
   it("reads an order to sign, valid as long as the policy allows unless a time is given", () => {
-    const request = { marketId: MARKET.toLowerCase(), rung: "freeze", reason: "A hack.", validUntil: null };
+    const request = { market: MARKET, rung: "freeze", reason: "A hack.", validUntil: null };
     expect(readCommandLine(NEW_ORDER)).to.deep.equal({
       command: "sign-pause",
       config: "n.json",
@@ -109,6 +109,13 @@ describe("The command line of the node", () => {
       ["keys", "--out", "keys", "--address", "a:72010"],
       "--address must be a host and a port",
     ],
+    [
+      "a proposal without a market",
+      ["propose-pause", ...without("--market").slice(1)],
+      "--market is missing",
+    ],
+    ["an approval of whatever waits", ["approve-pause", "--config", "n.json", "--yes"], "--yes needs the id"],
+    ["an approval of a market", ["approve-pause", "--config", "n.json", MARKET], "Name one order by the id"],
     ["nothing to send", ["send-pause", "--config", "n.json"], "No file with a signed order is named"],
   ];
   for (const [what, argv, sentence] of faults) {

@@ -27,6 +27,8 @@ const STATUS_ROUTES: Routes = {
   "/readyz":
     "200 if all health checks pass, and 503 otherwise. The body is `{ ready, checks: [{ name, ok, advice? }] }`, where `advice` says what to do.",
   "/status": "The last round with its explanations, and the state of each job.",
+  "/orders":
+    "The [emergency orders](../runbook.md#sign-an-emergency-order) that a member's node knows, each with its state and its signers. A `POST` hands it an order as `sign-pause` writes it. The node takes only a signature of its own member, and answers 400 with the reason otherwise.",
   "/metrics": "[The metrics](metrics.md), in Prometheus's text format.",
 };
 
@@ -83,7 +85,7 @@ export function renderRoutes(): string {
   );
 
   return renderPage("HTTP routes", "scripts/tools/docs/reference/monitoring.ts", [
-    "A node runs up to two HTTP servers. They answer `GET` and `HEAD` requests. Only the preview of a proposal takes a `POST`, and no request changes the node or the chain. Later releases may add fields to an answer, but never remove a field or change its meaning.",
+    "A node runs up to two HTTP servers. They answer `GET` and `HEAD` requests. Only `/orders` and the preview of a proposal take a `POST`, and no request without the member's signature changes the node or the chain. Later releases may add fields to an answer, but never remove a field or change its meaning.",
     "## Status routes",
     "These routes are served on the address in `http.listen`. Keep that address private, because `/status` shows the node's configuration.",
     renderRouteTable(STATUS_ROUTES, "committee/lib/http-server.ts"),
