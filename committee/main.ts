@@ -44,6 +44,8 @@ async function execute(args: Arguments): Promise<boolean> {
     case "config":
       process.stdout.write(await configure(args));
       return true;
+    case "status":
+      return (await import("./commands/status.ts")).showStatus(args, print);
     case "verify":
       return (await import("./commands/verify.ts")).verify(args, print);
     case "explain":

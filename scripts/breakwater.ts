@@ -22,6 +22,7 @@ const COMMANDS: Readonly<
   keys: ["makes the keys of a new node", () => import("../committee/main.ts"), "keys"],
   config: ["writes node.json for a deployment", () => import("../committee/main.ts"), "config"],
   doctor: ["checks what a node needs", () => import("../committee/main.ts"), "doctor"],
+  status: ["shows whether the whole committee could act now", () => import("../committee/main.ts"), "status"],
   judge: ["compares a model with the committee, and writes its card", () => import("./judge.ts")],
   verify: ["computes the scores of a report again", () => import("../committee/main.ts"), "verify"],
   explain: ["says why a market has its score", () => import("../committee/main.ts"), "explain"],

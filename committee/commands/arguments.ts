@@ -5,6 +5,7 @@ import { isHex, lowerHex } from "../lib/hex.ts";
 import type { Hex } from "../lib/hex.ts";
 import { doctor } from "./doctor-arguments.ts";
 import { CONFIG, KEY_FILE, NODE, PARENT, SOCKET, URLS, WEBHOOK } from "./options.ts";
+import { status } from "./status-arguments.ts";
 import { config, keys } from "./config/arguments.ts";
 
 const REASON = text("TEXT", "a sentence that says why", /\S/);
@@ -51,6 +52,7 @@ const run = defineCommand({
   ${NODE} keys           makes the keys of a new node
   ${NODE} config         writes node.json for a deployment
   ${NODE} doctor         checks keys, model, chain, roster and peers, or your own ONNX file, then ends
+  ${NODE} status         shows the whole committee
   ${NODE} verify         computes the scores of a report, or the evidence of an order, again
   ${NODE} explain        says why a market has its score
   ${NODE} propose-pause  proposes an emergency order to the other operators
@@ -189,7 +191,8 @@ const verify = defineCommand({
 flags must be those that the contract stored. With --page, the model of that node's member also runs on what it read, and must
 give what it signed. Without REPORT, the newest scores of the web app are checked by the node's word alone. Needs no key. Ends
 with 1 where something differs; a line that begins with "skip" says what could not be checked.
-With --order, the blocks that a tripwire's order cites are read again, and its rule must trip on them.`,
+With --order, the blocks that a tripwire's order cites are read again, and its rule must trip on them. For a rule on
+another chain, add an endpoint of that chain to --rpc.`,
   options: {
     rpc: { value: URLS, about: "an endpoint of the chain; old reports need one that keeps old states" },
     oracle: { value: ADDRESS, about: "the RiskOracle or ProposalOracle that took the report" },
@@ -276,6 +279,7 @@ const COMMANDS = {
   keys,
   config,
   doctor,
+  status,
   verify,
   explain,
   "propose-pause": proposePause,

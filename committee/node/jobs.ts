@@ -1,6 +1,7 @@
 import type { Outbox } from "../alerts/outbox.ts";
 import { recordAlerts } from "../page/timeline/alerts.ts";
 import type { Hex } from "../lib/hex.ts";
+import type { NetworkStatus } from "../page/status/types.ts";
 import type { WatchedVotes } from "../page/types.ts";
 import type { Dao } from "../proposals/chain/dao.ts";
 import type { ChainHealth } from "./chain-health.ts";
@@ -50,6 +51,7 @@ export interface NodeView {
       findDao(governor: Hex): Dao | undefined;
     };
     outbox?: Outbox;
+    stances?: { readonly network: NetworkStatus };
     orders?: OrdersRoute;
   };
   /** Of the public page; null where there is none. */

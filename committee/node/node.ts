@@ -22,6 +22,7 @@ import { RoundJob } from "../jobs/rounds/job.ts";
 import { RunningNode } from "./running-node.ts";
 import { Membership } from "./seat.ts";
 import type { Seat } from "./seat.ts";
+import { Stances } from "./stances.ts";
 import { Actor } from "../jobs/tripwires/actor.ts";
 import { countKeptRounds } from "../store/pruning.ts";
 
@@ -66,6 +67,7 @@ export const MEMBER_JOBS = {
   restrictions: ({ deps }, node) =>
     openRestrictions(deps, node, () => deps.contexts.current?.roster.markets ?? []),
   orders: openOrders,
+  stances: ({ deps, channels }, node) => new Stances(deps.config, channels, node),
   page: ({ deps, rounds, proposals }, node) =>
     servePage(() =>
       openPage({
@@ -75,6 +77,7 @@ export const MEMBER_JOBS = {
         checks: () => listPublicChecks(node),
         lastRound: () => rounds.last,
         tripwires: () => node.running.tripwires?.state,
+        network: () => node.running.stances?.network,
         watched: () => node.running.watch?.watched,
         findDao: (governor) => node.running.watch?.findDao(governor) ?? proposals?.findDao(governor),
       }),

@@ -17,6 +17,8 @@ const stanceSchema = z.record(z.string(), z.number().int());
 
 type Stance = z.infer<typeof stanceSchema>;
 
+const NOTHING = "{}";
+
 const keyOf = ({ pool, asset }: WatchedState): string => id(pool + asset).slice(2, 18);
 
 export class Stances implements NodeJob {
@@ -25,7 +27,7 @@ export class Stances implements NodeJob {
   readonly #node: NodeView;
   readonly #channel: Transport;
   readonly #heard = new Map<number, Stance>();
-  #said = "{}";
+  #said = NOTHING;
 
   constructor({ member, chain }: Config, channels: Channels, node: NodeView) {
     this.#member = member;
@@ -39,7 +41,7 @@ export class Stances implements NodeJob {
         this.#note(from, payload);
       },
       onConnected: (peer) => {
-        this.#channel.send(peer, this.#said);
+        if (this.#said !== NOTHING) this.#channel.send(peer, this.#said);
       },
       onDisconnected: (peer) => this.#heard.delete(peer),
     });

@@ -224,7 +224,7 @@ export class Alerts {
     const byHand =
       marketId === undefined
         ? ""
-        : ` To freeze it: npx breakwater sign-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
+        : ` To freeze it: npx breakwater propose-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
     const acting = finding.answer?.sentence ?? "The members are asked to freeze it.";
     const alert: AlertState = {
       pool: watcher.plan.pool,

@@ -49,7 +49,7 @@ export async function findMarket(
     const own = [...faultsOf(freezeOrder(view, Number(view.block.timestamp), ""), view)];
     if (view.raisesLeft > 0 && view.raisesLeft <= countKeptOrders(view.ceiling) && !isRestoring)
       own.push(
-        "Only one emergency order is left for this market, and that is kept for people: use sign-pause.",
+        "Only one emergency order is left for this market, and that is kept for people: use propose-pause.",
       );
     if (isFrozen(view) || own.length === 0) return view;
     faults.push(own.join(" "));

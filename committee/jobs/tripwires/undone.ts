@@ -28,8 +28,8 @@ export const toUndoneAlert = (
   isActive: true,
   sentence: `Borrowing has reopened without a decision about ${name}, so its freeze is undone.`,
   outcome: mayAct
-    ? "The members are asked to freeze it again. If borrowing stays open for more than a few blocks, order the freeze with sign-pause."
-    : "No rule is set to act on it here, so order the freeze again with sign-pause.",
+    ? "The members are asked to freeze it again. If borrowing stays open for more than a few blocks, order the freeze with propose-pause."
+    : "No rule is set to act on it here, so order the freeze again with propose-pause.",
   isFrozen: false,
   lift: watcher.survey.liftOf(asset),
 });

@@ -277,7 +277,7 @@ function describePause(pool: Hex, reserves: OutflowAlert["reserves"], markets: r
   );
   const [first, ...others] = hit.slice(0, MOST_NAMED);
   const command = (id: string): string =>
-    `npx breakwater sign-pause --config node.json --market ${id} --rung pause --reason TEXT.`;
+    `npx breakwater propose-pause --config node.json --market ${id} --rung pause --reason TEXT.`;
 
   if (first !== undefined)
     return `To pause ${first.name}: ${command(first.id)}${others.map(({ id, name }) => ` The market of ${name} is ${id}.`).join("")}`;

@@ -121,7 +121,7 @@ describe("The alert of an outflow", () => {
     expect(text).to.contain("Reserves: USDC $200,000, BNB $150,000.");
     expect(text).to.contain(`Transactions: ${first} $200,000, ${second} $150,000.`);
     expect(text).to.contain(
-      `To pause USDC: npx breakwater sign-pause --config node.json --market ${MARKET_ID} --rung pause`,
+      `To pause USDC: npx breakwater propose-pause --config node.json --market ${MARKET_ID} --rung pause`,
     );
     expect(text).to.contain("a pause stops loans but no withdrawal");
     expect(listDoubts(node.keeper.state)).to.deep.equal([]);
