@@ -50,7 +50,7 @@ export async function readLimits(
   const { steward, guardian = config.chain.guardian } = config.hooks ?? {};
   const pools = listPoolSources(sources);
 
-  const gather = async (readings: readonly Promise<Limit[]>[]): Promise<Limit[]> =>
+  const gather = async <One>(readings: readonly Promise<One[]>[]): Promise<One[]> =>
     (await Promise.all(readings)).flat();
   const [ofPools, ofHolds, ofSteward, ofGuardian] = await Promise.all([
     gather(pools.map((source) => readPoolLimits(source, listNamed(source.pool, config, listSeen), at))),
