@@ -38,9 +38,8 @@ export async function showStatus(input: InputOf<"status">, print: (text: string)
   const { chainId, multicall, contracts, seats = [] } = deployment;
   const pools = z.array(poolSchema).parse(deployment.pools ?? []);
   const committee = addressIn({ deployment, file }, "Committee");
-  const asked =
-    node === undefined ? page && ([page, "/api/network"] as const) : ([`http://${node}`, "/status"] as const);
-  const network = asked ? await readNetwork(...asked, committee) : undefined;
+  const url = node === undefined ? page : `http://${node}`;
+  const network = url && (await readNetwork(url, node === undefined ? "/api/network" : "/status", committee));
 
   const ofChain = await withRpc(
     async (rpc, signal) => {
