@@ -18,6 +18,7 @@ import {
   feedsSchema,
   hasActingRule,
   findsSeat,
+  awaitsSeat,
   isTrue,
   listOf,
   logLevel,
@@ -85,6 +86,7 @@ const keysSchema = z.strictObject({
   name: nodeName,
   member: memberIndex,
   findsSeat,
+  awaitsSeat,
   chain: z.strictObject({
     ...endpoints,
     committee: address,

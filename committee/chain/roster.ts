@@ -49,7 +49,7 @@ export interface Member {
 }
 
 /** Who sits in the committee, and what it asks of a quorum. */
-interface Seats {
+export interface Seats {
   readonly members: readonly Member[];
   readonly faults: number;
   readonly quorum: number;

@@ -75,9 +75,7 @@ export async function showStatus(input: InputOf<"status">, print: (text: string)
 async function readNetwork(node: string, path: string, committee: string): Promise<NetworkStatus> {
   const { data } = nodeSchema.safeParse(await readPage(node, path).catch(() => null));
   if (data === undefined)
-    return refuse(
-      `No member that scores markets answers at ${node}: give --node its "http.listen", or --page its web app.`,
-    );
+    return refuse(`No member answers at ${node}: give --node its "http.listen", or --page its web app.`);
   if (data.committee !== committee)
     refuse(`The node at ${node} is of another committee: name the right record or node.`);
 

@@ -11,6 +11,7 @@ import {
   confirmations,
   endpoints,
   findsSeat,
+  awaitsSeat,
   isTrue,
   logLevel,
   memberIndex,
@@ -28,6 +29,7 @@ const keysSchema = z.strictObject({
   name: nodeName,
   member: memberIndex,
   findsSeat,
+  awaitsSeat,
   chain: z.strictObject({
     chainId: endpoints.chainId,
     rpcUrls: endpoints.rpcUrls,

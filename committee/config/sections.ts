@@ -35,6 +35,7 @@ export const keyAccess = {
 
 export const memberIndex = integer(0, 30, "member indices");
 export const findsSeat = z.boolean({ error: "must be true or false" }).optional();
+export const awaitsSeat = findsSeat;
 export const confirmations = integer(0, 1_000, "blocks").default(0);
 
 const TRANSPORT_KEY = "file://FILE, an ed25519 private key in PEM";

@@ -37,7 +37,10 @@ interface Seeker {
 /** What a restart must bring up to date. */
 const describeRun = (config: NodeConfig): unknown[] => [
   listReplaceable(config),
-  "member" in config && [config.member, config.transport.peers],
+  "member" in config && [
+    config.member,
+    config.transport.peers.map(({ member, address, publicKey }) => [member, address, publicKey]),
+  ],
 ];
 
 /** Asks for a restart when the contracts and seats in force are not those with which the node runs. */
@@ -109,7 +112,7 @@ class SuccessorWatch<Named extends NodeConfig> implements NodeJob {
       return;
     }
 
-    const hasNoSeat = seeker !== undefined && isWaiting(members ?? [], seeker.signer);
+    const hasNoSeat = seeker !== undefined && isWaiting(this.#named, members ?? [], seeker.signer);
     if (seeker?.isWaiting === true && hasNoSeat) return;
 
     this.#nextReadAt = head.timestamp + READ_EVERY_SECONDS;
@@ -143,7 +146,7 @@ export async function startFollowing<Named extends NodeConfig>(
   const seeker = seats && {
     signer: seats.signer,
     readMembers: followMembers(seats.committee),
-    isWaiting: isWaiting(seats.members, seats.signer),
+    isWaiting: isWaiting(named, seats.members, seats.signer),
   };
   let running: Promise<StartedNode | null>;
 

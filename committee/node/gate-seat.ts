@@ -113,6 +113,8 @@ export class GateSeat implements NodeJob {
       signer: addressOfKey(reportKey),
       configDigest: contexts.current?.roster.configDigest ?? null,
       peers: config.transport.peers.map(({ member }) => ({ member, connected: connected.has(member) })),
+      committee: config.chain.committee,
+      network: { connected: [config.member, ...connected].toSorted((a, b) => a - b), assets: [] },
       gasAccounts: this.#accounts,
       proposals: this.#proposals?.state.proposals,
     };

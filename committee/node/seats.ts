@@ -27,9 +27,15 @@ export interface FoundSeats {
   readonly members: readonly Member[];
 }
 
-/** A committee without members is a gate's before the DAO's vote, whose node waits by itself. */
-export const isWaiting = (members: readonly Member[], signer: Hex): boolean =>
-  members.length > 0 && members.every((one) => one.signer !== signer);
+/**
+ * Only a key that had no seat when node.json was written may wait for one: any other was removed. A committee without members
+ * is a gate's before the DAO's vote, whose node waits by itself.
+ */
+export const isWaiting = (config: NodeConfig, members: readonly Member[], signer: Hex): boolean =>
+  "member" in config &&
+  config.awaitsSeat === true &&
+  members.length > 0 &&
+  members.every((one) => one.signer !== signer);
 
 /**
  * A peer that the committee lists has its place there. Any other keeps the one that node.json gives it, unless that is taken:
@@ -50,7 +56,7 @@ export function applySeats<Named extends NodeConfig>(
   );
 
   const peers = listed
-    .map(({ signer: its, ...peer }) => ({ ...peer, member: placeOf(its) ?? peer.member }))
+    .map((peer) => ({ ...peer, member: placeOf(peer.signer) ?? peer.member }))
     .filter(
       (peer, place, all) =>
         peer.member !== member && all.findIndex((one) => one.member === peer.member) === place,

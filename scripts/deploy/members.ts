@@ -84,15 +84,18 @@ export function placeMembers(
     .map(({ signer }) => take((one) => lowerHex(one.signer) === lowerHex(signer)))
     .map((found, place) => found ?? take(({ node }) => node?.publicKey === listed[place]?.node?.publicKey));
 
-  const placed = listed.flatMap((former, place): ListedMember | [] => {
+  const placed = listed.map((former, place): ListedMember | undefined => {
     const same = staying[place];
     const member = same ?? take(() => true);
-    if (member === undefined) return [];
+    if (member === undefined) return undefined;
 
     return { ...former, ...(same === undefined && { operator: undefined }), ...member };
   });
 
-  return [...placed, ...waiting];
+  // The last members fill the gaps, so that as few as possible change their place.
+  const spare = placed.slice(given.length).filter((member) => member !== undefined);
+
+  return [...placed.slice(0, given.length).flatMap((member) => member ?? spare.pop() ?? []), ...waiting];
 }
 
 /** The key `seats` of a record. */

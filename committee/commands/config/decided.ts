@@ -48,11 +48,12 @@ export async function readDecided(question: Question): Promise<Decided> {
     refuse(`${file} has only the gate, whose members run no model: leave --model away.`);
 
   const ofMarkets = ofGate === undefined ? describeMarkets(question) : undefined;
-  const { member, modelHash, peers, notes } = await findSeat(question);
+  const { member, isLive, modelHash, peers, notes } = await findSeat(question);
 
   const sections = {
     member,
     findsSeat: true,
+    awaitsSeat: isLive ? undefined : true,
     transport: { peers },
     proposals,
     ...ofMarkets,

@@ -29,6 +29,7 @@ export interface SeatQuestion {
 
 export interface Seat {
   readonly member: number;
+  readonly isLive: boolean;
   readonly modelHash: Hex | undefined;
   readonly peers: readonly Peer[];
   /** What the operator should know, a sentence each. */
@@ -74,7 +75,13 @@ export async function findSeat(question: SeatQuestion): Promise<Seat> {
     ),
   ];
 
-  return { member: live?.index ?? place, modelHash: (live ?? planned[place])?.modelHash, peers, notes };
+  return {
+    member: live?.index ?? place,
+    isLive: live !== undefined,
+    modelHash: (live ?? planned[place])?.modelHash,
+    peers,
+    notes,
+  };
 }
 
 /** Whoever has a seat now or is to get one. While a change waits, two of them may have the same place. */

@@ -4,7 +4,6 @@ import { hasSeat, loadConfig } from "../../config.ts";
 import type { NodeConfig } from "../../config.ts";
 import { migrateConfig } from "../../config/migrate.ts";
 import { openKey } from "../../chain/open-key.ts";
-import { sourcesSchema } from "../../jobs/tripwires/settings.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { readJsonFile } from "../../lib/json-file.ts";
@@ -15,6 +14,7 @@ import { readDecided } from "./decided.ts";
 import type { Decided } from "./decided.ts";
 import { deploymentSchema } from "./deployment.ts";
 import type { Deployment } from "./deployment.ts";
+import { forgetDecided, keepOwnRules } from "./forget.ts";
 import { listDifferences, mergeConfig } from "./merge.ts";
 import { decideSeatless } from "./seatless.ts";
 import { describeKeys, describeOtherChains, keepsLedger, replaceConfig } from "./sections.ts";
@@ -30,7 +30,7 @@ export async function updateConfig(input: UpdateSetup): Promise<string> {
   const { sections, notes } = await decide(input, config, deployment);
   // A keeper trusts its deleverager with its own money.
   const kept = hasKeeper(config) ? { deleverager: { address: config.deleverager?.address } } : {};
-  const parts = [forgetTripwires(config), sections, kept];
+  const parts = [forgetDecided(config, deployment), sections, kept, keepOwnRules(config, before, deployment)];
   const given = [await describeOtherChains(input), describeGiven(input, config)];
   const after = [...parts, ...given].reduce(mergeConfig, before);
 
@@ -109,17 +109,6 @@ async function readSigner(config: Extract<NodeConfig, { member: number }>): Prom
   const { address } = readForm(report.slice("keystore://".length), z.object({ address: z.string() }));
 
   return lowerHex(`0x${address.replace(/^0x/, "")}`);
-}
-
-/** Members must judge by the same sources and modes, so those that the record no longer has go. Thresholds stay. */
-function forgetTripwires(config: NodeConfig): object {
-  if (config.tripwires === undefined) return {};
-
-  const keys = [...Object.keys(sourcesSchema.shape), ...("member" in config ? ["rules"] : [])];
-  const forgotten = Object.fromEntries(keys.map((key) => [key, undefined]));
-  const assets = Object.keys(config.tripwires.assets).map((token) => [token, forgotten] as const);
-
-  return { tripwires: { own: undefined, ...(assets.length > 0 && { assets: Object.fromEntries(assets) }) } };
 }
 
 const hasKeeper = ({ deleverager }: NodeConfig): boolean => deleverager?.keeper !== undefined;

@@ -91,7 +91,7 @@ export async function diagnose(config: Config, sendsTestAlert = false): Promise<
   const isLive =
     roster !== null &&
     signer !== null &&
-    !isWaiting(roster.members, signer) &&
+    !isWaiting(config, roster.members, signer) &&
     (await hasReported(config, roster, rpc, signal));
   await diagnosePeers(config, check, isLive ? roster.members.length : 0);
   await diagnoseWebhook({ config, check }, sendsTestAlert, signal);
@@ -118,8 +118,7 @@ export async function diagnoseMembership(
   signer: Hex,
   modelHash: Hex,
 ): Promise<void> {
-  if (config.findsSeat === true && isWaiting(roster.members, signer))
-    return say(`WAIT  membership: ${WAITING_FOR_SEAT}`);
+  if (isWaiting(config, roster.members, signer)) return say(`WAIT  membership: ${WAITING_FOR_SEAT}`);
 
   await check("membership", () => {
     const problem = membershipProblem(roster, config.member, signer, modelHash);

@@ -1,5 +1,7 @@
 // Whether the guardian would take an order to freeze now.
+import type { Block } from "../../chain/chain-reader.ts";
 import { isCallsFault } from "../../chain/meaning.ts";
+import type { Member, Seats } from "../../chain/roster.ts";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import { readOptionalView, readViews } from "../../chain/views.ts";
 import { RUNGS } from "../../consensus/orders/order.ts";
@@ -7,6 +9,15 @@ import { guardianAbi } from "../../lib/abi.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { somebody } from "../../pool/protocol.ts";
+import { explainNoQuorum } from "./quorum.ts";
+
+export interface CommitteeAt {
+  readonly head: Block;
+  readonly at: PinnedRpc;
+  readonly seats: Seats;
+  /** The members whose signatures the contracts would take. */
+  readonly able: readonly Member[];
+}
 
 const FREEZE = RUNGS.indexOf("freeze");
 const adapterAbi = new Abi(["function raise(address target, address asset, uint8 rung)"]);
@@ -15,8 +26,7 @@ const adapterAbi = new Abi(["function raise(address target, address asset, uint8
 export async function explainNoFreeze(
   address: Hex,
   marketId: Hex,
-  now: bigint,
-  at: PinnedRpc,
+  { head, at, seats, able }: CommitteeAt,
 ): Promise<string | null | undefined> {
   const guardian = guardianAbi.at(address);
   const policy = await readOptionalView(guardian.policyOf(marketId), at);
@@ -32,8 +42,18 @@ export async function explainNoFreeze(
     at,
   );
   if (!isEnabled) return "the guardian is disabled on it";
-  if (now > until) return "the guardian's authority has ended, and takes a new policy";
+  if (head.timestamp > until) return "the guardian's authority has ended, and takes a new policy";
   if (left === 0n) return "the budget of orders is spent";
+
+  // As the guardian has it: a committee with fewer members than the policy asks for is held to its own minimums.
+  const { signers, operators } = policy.emergency;
+  const hasShrunk = signers > seats.members.length;
+  const lack = explainNoQuorum(able, {
+    members: Math.max(hasShrunk ? 0 : Number(signers), seats.quorum),
+    models: 1,
+    operators: Math.max(hasShrunk ? 0 : Number(operators), seats.minOperators),
+  });
+  if (lack !== null) return lack;
 
   const { target: to, data } = adapterAbi.at(policy.adapter).raise(policy.target, policy.asset, FREEZE);
   try {

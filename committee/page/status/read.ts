@@ -2,13 +2,14 @@
 import { formatEther } from "ethers";
 import type { Block } from "../../chain/chain-reader.ts";
 import { readFees } from "../../chain/fees.ts";
+import { LOCAL_CHAINS } from "../../chain/progress.ts";
 import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS, readRoster, readSeats } from "../../chain/roster.ts";
 import type { Market, Roster } from "../../chain/roster.ts";
 import type { PinnedRpc, Rpc } from "../../chain/rpc.ts";
-import { readViews } from "../../chain/views.ts";
+import { readOptionalViews, readViews } from "../../chain/views.ts";
 import type { Act } from "../../jobs/hooks/acts.ts";
 import { actsDue, capActsDue, cappedAssets, isFault } from "../../jobs/hooks/due.ts";
-import { oracleAbi } from "../../lib/abi.ts";
+import { committeeAbi, oracleAbi } from "../../lib/abi.ts";
 import { currencySymbolOf } from "../../lib/currency.ts";
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
@@ -19,6 +20,8 @@ import { describeLimit } from "../timeline/restrictions.ts";
 import { RISK_KINDS, findSources, keepReadable } from "../timeline/sources.ts";
 import type { TimelineConfig } from "../timeline/sources.ts";
 import { explainNoFreeze } from "./freezes.ts";
+import type { CommitteeAt } from "./freezes.ts";
+import { explainNoQuorum } from "./quorum.ts";
 import { readLastRounds } from "./signers.ts";
 import type { CommitteeStatus, MarketStatus, MemberStatus, NetworkStatus } from "./types.ts";
 
@@ -33,11 +36,9 @@ export interface StatusConfig extends Pick<TimelineConfig, "pools" | "hooks"> {
   readonly gasAccounts: ReadonlyMap<Hex, Hex>;
 }
 
-interface Look {
+interface Look extends CommitteeAt {
   readonly config: StatusConfig;
   readonly rpc: Rpc;
-  readonly head: Block;
-  readonly at: PinnedRpc;
 }
 
 type Findings = Pick<CommitteeStatus, "markets" | "restrictions" | "due" | "problems">;
@@ -46,6 +47,11 @@ type Findings = Pick<CommitteeStatus, "markets" | "restrictions" | "due" | "prob
 const FREEZE_GAS = 2_000_000n;
 /** IRiskOracle.Status. */
 const STALE = 1n;
+/** Ten of Ethereum's blocks. */
+const HEAD_MAX_AGE_SECONDS = 120;
+
+const GATE_UNHEARD =
+  "A gate signs only when there is a proposal, so the chain does not tell whether its members run. Add --node with a member's address.";
 
 const ACT_WORDS: Readonly<Record<Act, string>> = {
   tighten: "the steward's look at a higher risk",
@@ -64,10 +70,16 @@ export async function readStatus(
   const { chainId, committee, oracle, multicall } = config.chain;
   const head = await rpc.head(signal);
   const at = { reader: rpc, multicall, blockHash: head.hash, signal };
-  const look = { config, rpc, head, at };
 
   const roster = oracle === undefined ? null : await readRoster(oracle, committee, at);
   const seats = roster ?? (await readSeats(committee, at));
+  const rosters = await readOptionalViews(
+    seats.members.map(({ index }) => committeeAbi.at(committee).roster(1n << BigInt(index))),
+    at,
+  );
+  const able = seats.members.filter(({ index }) => rosters[index] !== null);
+  const look = { config, rpc, head, at, able, seats };
+
   const [lastRounds, gas, findings] = await Promise.all([
     roster &&
       oracle &&
@@ -82,6 +94,7 @@ export async function readStatus(
     member: index,
     signer,
     isSuspended: suspended,
+    isModelRetired: !suspended && rosters[index] === null,
     lastRound: lastRounds?.get(signer) ?? null,
     gas: gas[index] ?? null,
   }));
@@ -94,36 +107,61 @@ export async function readStatus(
     round,
     members,
     ...findings,
-    problems: [...listMemberProblems(members, seats.quorum, oldestRound), ...findings.problems],
+    problems: [
+      ...listHeadProblems(head, chainId),
+      ...listMemberProblems(members, look, oldestRound),
+      ...findings.problems,
+    ],
   };
 }
 
 export function addNetwork(status: CommitteeStatus, network: NetworkStatus): CommitteeStatus {
-  const count = network.connected.filter((member) => status.members[member]?.isSuspended === false).length;
+  const count = status.members.filter((one) => isAble(one) && network.connected.includes(one.member)).length;
   const problems = trueOf([
     count < status.quorum &&
-      `Only ${count} members are connected to this node, itself included, and a quorum is ${status.quorum}.`,
+      `Only ${count} members that may sign are connected to this node, itself included, and a quorum is ${status.quorum}.`,
   ]);
 
-  return { ...status, network, problems: [...status.problems, ...problems] };
+  return {
+    ...status,
+    network,
+    problems: [...status.problems.filter((problem) => problem !== GATE_UNHEARD), ...problems],
+  };
+}
+
+const isAble = ({ isSuspended, isModelRetired }: MemberStatus): boolean => !isSuspended && !isModelRetired;
+
+function listHeadProblems({ timestamp }: Block, chainId: number): string[] {
+  const age = Math.round(Date.now() / 1_000 - Number(timestamp));
+
+  return age > HEAD_MAX_AGE_SECONDS && !LOCAL_CHAINS.has(chainId)
+    ? [`The endpoint's newest block is ${age} seconds old, so nothing here is known to be true now.`]
+    : [];
 }
 
 function listMemberProblems(
   all: readonly MemberStatus[],
-  quorum: number,
+  { able, seats }: Look,
   oldestRound: number | null,
 ): string[] {
   if (all.length === 0) return ["The DAO has not configured the committee yet."];
 
-  const members = all.filter(({ isSuspended }) => !isSuspended);
+  const { quorum } = seats;
+  const members = all.filter(isAble);
   const signing = members.filter(
     ({ lastRound }) => typeof lastRound === "number" && lastRound >= (oldestRound ?? 0),
   );
+  const lack = explainNoQuorum(able, {
+    members: quorum,
+    models: seats.minModels,
+    operators: seats.minOperators,
+  });
   const isUnread = members.some(({ lastRound }) => lastRound === null);
   const hasPayer = members.some(({ gas }) => gas?.paysForFreeze === true);
 
   return trueOf([
-    members.length < quorum && `Only ${members.length} members are not suspended, and a quorum is ${quorum}.`,
+    lack !== null && `No score can be accepted: ${lack}.`,
+    oldestRound === null && GATE_UNHEARD,
     oldestRound !== null &&
       signing.length < quorum &&
       (isUnread
@@ -238,14 +276,12 @@ async function readDue(markets: readonly MarketStatus[], oracle: Hex, { config, 
 
 async function listFreezeObstacles(
   markets: readonly MarketStatus[],
-  { config, head, at }: Look,
+  { config, ...look }: Look,
 ): Promise<string[]> {
   const guardian = config.hooks?.guardian ?? config.chain.guardian;
   if (guardian === undefined) return ["No guardian is known, so nothing says that members could freeze."];
 
-  const reasons = await Promise.all(
-    markets.map(({ id }) => explainNoFreeze(guardian, id, head.timestamp, at)),
-  );
+  const reasons = await Promise.all(markets.map(({ id }) => explainNoFreeze(guardian, id, look)));
   if (reasons.every((reason) => reason === undefined))
     return [
       "No policy lets members freeze anything. If the DAO's proposal still waits, that ends with its execution.",

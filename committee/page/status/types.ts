@@ -22,6 +22,7 @@ export interface MemberStatus {
   readonly member: number;
   readonly signer: Hex;
   readonly isSuspended: boolean;
+  readonly isModelRetired: boolean;
   /** Of the reports on the chain. "none" is no signature in the last 24 rounds. */
   readonly lastRound: number | "none" | null;
   /** `balance` is in the chain's currency. */

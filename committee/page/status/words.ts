@@ -21,11 +21,12 @@ function describeSigning({ lastRound }: MemberStatus, round: number): string {
 }
 
 function describeMember(status: MemberStatus, { round, network }: CommitteeStatus): string {
-  const { member, signer, isSuspended, gas } = status;
+  const { member, signer, isSuspended, isModelRetired, gas } = status;
   const balance = gas && Number(gas.balance).toLocaleString("en-US", { maximumSignificantDigits: 3 });
 
   const facts = [
     ...(isSuspended ? ["suspended"] : []),
+    ...(isModelRetired ? ["its model is retired"] : []),
     ...(round === null ? [] : [describeSigning(status, round)]),
     gas === null
       ? "its gas account is not known"

@@ -39,17 +39,17 @@ describe("The update of a node.json", () => {
   });
 
   it("shows each value that differs, and no key in a URL", () => {
-    const before = { member: 1, chain: { oracle: TOKEN, rpcUrls: ["https://one.example/SECRET"] } };
+    const before = { member: 1, chain: { oracle: TOKEN, rpcUrls: ["https://eth.example/SECRET"] } };
     const after = {
       member: 2,
-      chain: { oracle: TOKEN.toLowerCase(), rpcUrls: ["wss://name:SECRET@two.example/?key=SECRET"] },
+      chain: { oracle: TOKEN.toLowerCase(), rpcUrls: ["wss://name:SECRET@rpc.example/?key=SECRET"] },
     };
 
     expect(listDifferences(before, after)).to.deep.equal([
       "- member: 1",
       "+ member: 2",
-      '- chain.rpcUrls: ["https://one.example/…"]',
-      '+ chain.rpcUrls: ["wss://two.example/…"]',
+      '- chain.rpcUrls: ["https://eth.example/…"]',
+      '+ chain.rpcUrls: ["wss://rpc.example/…"]',
     ]);
   });
 });

@@ -3,6 +3,7 @@ import type { Contact } from "../../../committee/lib/member-file.ts";
 import { modelNames } from "../../../committee/scoring/shipped-models.ts";
 import { assignModels, placeMembers } from "../../../scripts/deploy/members.ts";
 import type { ListedMember } from "../../../scripts/deploy/members.ts";
+import { warnOfLostQuorum } from "../../../scripts/deploy/targets/change/quorum.ts";
 
 const aMember = (signer: string, transport = signer): ListedMember => ({
   signer,
@@ -36,11 +37,31 @@ describe("The members of a file of parameters", () => {
     ]);
   });
 
+  it("keep their places if one leaves without a successor, apart from the last", () => {
+    expect(place(...["b", "c", "d"].map((name) => aMember(name))).map(([signer]) => signer)).to.deep.equal([
+      "d",
+      "b",
+      "c",
+    ]);
+  });
+
   it("get the models that no other has chosen", () => {
     const [first, second, third] = modelNames();
 
     expect(
       assignModels([aMember("a"), { ...aMember("b"), model: first }, aMember("c")]).map(({ model }) => model),
     ).to.deep.equal([second, first, third]);
+  });
+});
+
+describe("The warning of a lost quorum", () => {
+  const seat = (names: string) => names.split("").map((name) => ({ signer: `0x${name}`, modelHash: "0x1" }));
+  const warns = (before: string, after: string, suspended = 0n): boolean =>
+    warnOfLostQuorum([seat(before), 1n, 1n, 1n, suspended], seat(after), 1).length > 0;
+
+  it("counts only members who sign today, and keep their places", () => {
+    expect(warns("abcd", "abce")).to.equal(false);
+    expect(warns("abcd", "abce", 0b0001n)).to.equal(true);
+    expect(warns("abcde", "bcde")).to.equal(true);
   });
 });

@@ -129,7 +129,7 @@ async function committeeChanges({
     reviewed,
     isSame ? [] : await committee.weights(),
   );
-  const warnings = isSame ? [] : warnOfLostQuorum(live.members, members, faults);
+  const warnings = isSame ? [] : warnOfLostQuorum(await committee.configuration(), members, faults);
 
   return {
     later: warnings,

@@ -22,8 +22,9 @@ export const NODE_KEYS: Keys = {
   "keys.signer":
     "The URL of [a remote signer](operators.md#remote-signer), for keys that are written as `signer://ADDRESS`.",
   "transport.listen": "The host and port for peers. Members with a lower index connect to it.",
-  findsSeat:
-    "Whether the node takes its index from the committee, and waits if it has no seat yet. Otherwise it refuses to start.",
+  findsSeat: "Whether the node takes its own index and its peers' from the committee.",
+  awaitsSeat:
+    "With `findsSeat`, whether the node waits while its key has no seat. Otherwise it refuses to start. `config` sets it for a newcomer.",
   "transport.peers.member": "A peer's member index. List every other member once.",
   "transport.peers.signer":
     "The address of the peer's report key. With `findsSeat`, the peer then has the index that the committee gives it.",
