@@ -7,9 +7,9 @@ import { useRoute } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
 import { votes } from "./format.ts";
 import { useOwnVote } from "./own-vote.ts";
-import { WalletChoice } from "./sending.tsx";
-import { ask, askAny, chainName, chainOf } from "./wallet.ts";
-import type { Provider } from "./wallet.ts";
+import { chainName, chainOf } from "./network.ts";
+import { ask, askAny } from "./wallet.ts";
+import type { Provider } from "./transaction.ts";
 import { connectWallet, useWallet } from "./wallets.ts";
 
 /** Each takes a few requests of the wallet. */
@@ -33,7 +33,6 @@ export function AccountPage({ state }: Shown) {
           </button>
         </p>
       )}
-      <WalletChoice />
       {answer === null && <p role="status">{trouble ?? "The node is reading the DAOs."}</p>}
       {answer?.daos.map((dao) => (
         <Membership

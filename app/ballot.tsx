@@ -1,10 +1,11 @@
 import { useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
 import { votes } from "./format.ts";
-import { Copy, Status, WalletChoice, useSending } from "./sending.tsx";
+import { Copy, Status, useSending } from "./sending.tsx";
 import type { ActionView, BallotView } from "./vote-view/action.ts";
 import { advance, ballotOf, castVote, listSides, recordExemption, takesReasons } from "./wallet.ts";
-import type { Sending, Support, Transaction } from "./wallet.ts";
+import type { Sending, Transaction } from "./transaction.ts";
+import type { Support } from "./wallet.ts";
 
 const CHOICES = [
   ["for", "Vote for"],
@@ -35,7 +36,6 @@ export function Ballot(props: ActionProps & BallotView) {
       <p role="status">
         <b>{props.status}</b>
       </p>
-      <WalletChoice />
     </section>
   );
 }
@@ -89,7 +89,6 @@ function OpenBallot({ vote, chainId, onDone, status, warning }: ActionProps & Ba
         )}
       </div>
       {warning !== null && <p class="problem">{warning}</p>}
-      <WalletChoice />
       {start === null && (
         <p>
           Reading needs no wallet. To vote, open this page in your wallet's browser or copy the transaction.
@@ -156,10 +155,7 @@ export function Action({ vote, chainId, onDone, ...action }: ActionProps & Actio
         </button>
       )}
       <Status news={news} />
-      {transaction !== null && [
-        <WalletChoice key="wallet" />,
-        <Copy key="copy" transaction={transaction} chainId={chainId} />,
-      ]}
+      {transaction !== null && <Copy transaction={transaction} chainId={chainId} />}
     </section>
   );
 }

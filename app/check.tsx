@@ -5,8 +5,9 @@ import type { ScoreState, VoteState } from "../committee/page/types.ts";
 import type { CheckRequest } from "./check/steps.ts";
 import type { CheckerMessage } from "./check/worker.ts";
 import { ask, wordsOf } from "./feeds.ts";
-import { chainName, chainOf, read } from "./wallet.ts";
-import type { Provider } from "./wallet.ts";
+import { chainName, chainOf } from "./network.ts";
+import { read } from "./wallet.ts";
+import type { Provider } from "./transaction.ts";
 import { useWallet } from "./wallets.ts";
 
 interface CheckProps {

@@ -1,9 +1,8 @@
-import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { isAddress } from "./format.ts";
+import { findAddressFault } from "../committee/lib/typed-address.ts";
 import { Copy, Status, useSending } from "./sending.tsx";
+import type { Sending } from "./transaction.ts";
 import { delegate, delegationOf } from "./wallet.ts";
-import type { Sending } from "./wallet.ts";
 
 interface Props {
   readonly token: string;
@@ -11,20 +10,19 @@ interface Props {
   /** Which votes it would count for. */
   readonly note: string;
   readonly onDone?: () => void;
-  readonly children?: ComponentChildren;
 }
 
 /** Tokens give no votes until their holder has delegated them, if only to the own address. */
-export function Delegation({ token, chainId, note, onDone, children }: Props) {
+export function Delegation({ token, chainId, note, onDone }: Props) {
   const { news, isBusy, start } = useSending(chainId);
   const [named, setNamed] = useState("");
-  const isFit = named === "" || isAddress(named);
+  const fault = named === "" ? null : findAddressFault(named);
 
   const give = async (sending: Sending): Promise<string> => {
-    const to = await delegate(token, named || null, sending);
+    const to = await delegate(token, named.toLowerCase() || null, sending);
     onDone?.();
 
-    return `Your votes are delegated to ${to}.`;
+    return `Your votes are delegated to ${named || to}.`;
   };
 
   return (
@@ -38,6 +36,7 @@ export function Delegation({ token, chainId, note, onDone, children }: Props) {
           <input
             value={named}
             spellcheck={false}
+            aria-invalid={fault !== null}
             onInput={(event) => {
               setNamed(event.currentTarget.value.trim());
             }}
@@ -46,7 +45,7 @@ export function Delegation({ token, chainId, note, onDone, children }: Props) {
         {start !== null && (
           <button
             type="button"
-            disabled={isBusy || !isFit}
+            disabled={isBusy || fault !== null}
             onClick={() => {
               start(give);
             }}
@@ -55,12 +54,11 @@ export function Delegation({ token, chainId, note, onDone, children }: Props) {
           </button>
         )}
       </div>
-      {children}
       <Status
-        news={isFit ? news : null}
-        otherwise={isFit ? "" : "An address is 0x and 40 hexadecimal digits."}
+        news={fault === null ? news : null}
+        otherwise={fault === null ? "" : `The delegate ${fault}.`}
       />
-      {isAddress(named) && <Copy transaction={delegationOf(token, named)} chainId={chainId} />}
+      {named !== "" && fault === null && <Copy transaction={delegationOf(token, named)} chainId={chainId} />}
     </section>
   );
 }

@@ -7,6 +7,7 @@ export { usd } from "../committee/lib/words.ts";
 export const titleOf = ({ kind, name }: Pick<MarketState, "kind" | "name">): string =>
   `${sentence(RISK_NAMES[kind]).slice(0, -1)} of ${isAddress(name) && kind === "pool" ? "the pool " : ""}${withNames(name, {})}`;
 
+/** For names that may be addresses. What somebody has typed goes through `findAddressFault`. */
 export const isAddress = (text: string): boolean => /^0x[0-9a-fA-F]{40}$/.test(text);
 
 /** `31 % chance that the price falls by 3.6 % or more within 1 day`; a pool's chances are small, and told with a decimal. */

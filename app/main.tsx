@@ -1,12 +1,12 @@
 import { render } from "preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Account } from "./account.tsx";
+import { Account, ConnectionNotice, WalletChoice } from "./account.tsx";
 import { isOutdated, useNode, useRun, useTitle } from "./feeds.ts";
 import type { Feed } from "./feeds.ts";
 import { span, utc } from "./format.ts";
 import { loadOnVisit } from "./load-on-visit.tsx";
-import { InterruptedPayment } from "./open-payments.tsx";
+import { AttemptNotice } from "./sending.tsx";
 import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
 import { Votes } from "./votes.tsx";
@@ -119,7 +119,9 @@ function Page(feed: Feed) {
       </header>
       {player !== null && <PlayerBar {...player} />}
       <main id="main" tabIndex={-1}>
-        <InterruptedPayment />
+        <AttemptNotice />
+        <ConnectionNotice />
+        {player === null && <WalletChoice />}
         {isLoanFirst && content}
         <Trouble {...feed} isQuorumShown={isOverview} />
         {player?.run.head != null && (

@@ -3,6 +3,7 @@ import MarkdownIt from "markdown-it";
 import type { Token } from "markdown-it";
 import { Fragment, h } from "preact";
 import type { ComponentChild } from "preact";
+import { bodyOf } from "../committee/lib/description.ts";
 
 const parser = new MarkdownIt({ html: false, breaks: true });
 
@@ -12,7 +13,7 @@ const LONGEST_TEXT = 100_000;
 const MOST_ELEMENTS = 20_000;
 
 const TAGS: ReadonlySet<string> = new Set(
-  "p ul ol li blockquote em strong s table thead tbody tr th td".split(" "),
+  "p ul ol li blockquote em strong s thead tbody tr th td".split(" "),
 );
 
 /** A link shows its host, so that its words cannot pass it off as another. Links within this page stay text. */
@@ -32,6 +33,12 @@ function drawPair(open: Token, children: readonly ComponentChild[]): ComponentCh
   if (open.tag === "a") return drawLink(open, String(open.attrGet("href")), children);
   // A heading would look like one of the page's own sections.
   if (open.type === "heading_open") return h("p", null, h("b", null, children));
+  if (open.tag === "table")
+    return (
+      <div class="wide" role="group" aria-label="A table of the proposer" tabIndex={0}>
+        <table>{children}</table>
+      </div>
+    );
   if (open.tag === "ol") return h("ol", { start: Number(open.attrGet("start") ?? 1) }, children);
 
   return TAGS.has(open.tag) && !open.hidden ? h(open.tag, null, children) : h(Fragment, null, children);
@@ -90,7 +97,7 @@ const countElements = (tokens: readonly Token[]): number =>
 export function drawMarkdown(text: string): ComponentChild[] | null {
   if (text.length > LONGEST_TEXT) return null;
 
-  const tokens = parser.parse(text, {});
+  const tokens = parser.parse(bodyOf(text), {});
   const isTooDeep = ({ level, children }: Token): boolean =>
     level > DEEPEST || (children?.some(isTooDeep) ?? false);
 

@@ -44,7 +44,7 @@ export async function watchNonce(
   let told: Slot | null = null;
 
   return async (hash) => {
-    told ??= await readSlot(wallet, hash);
+    told ??= hash === undefined ? null : await readSlot(wallet, hash);
 
     const slot = told ?? guess;
     const isSpent = (await countTransactions(wallet, slot.from, "latest")) > slot.nonce;

@@ -1,8 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import type { VoteState } from "../committee/page/types.ts";
 import { RECEIPT } from "../committee/proposals/chain/governors/getters.ts";
-import { ballotOf, chainOf, hasVoted, listSides, powerOf, read, word } from "./wallet.ts";
-import type { Provider, Support } from "./wallet.ts";
+import { chainOf } from "./network.ts";
+import { ballotOf, hasVoted, listSides, powerOf, read, word } from "./wallet.ts";
+import type { Provider } from "./transaction.ts";
+import type { Support } from "./wallet.ts";
 import { useWallet } from "./wallets.ts";
 
 /** What the connected account can do, or has done, in a vote. */

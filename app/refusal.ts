@@ -25,6 +25,10 @@ function listWords(error: unknown, depth = 0): string[] {
   return [...own.map(String), ...WRAPPERS.flatMap((key) => listWords(fields[key], depth + 1))];
 }
 
+/** The first of these codes that an error has, or one that it wraps. */
+export const findCode = (error: unknown, codes: readonly number[]): number | undefined =>
+  codes.find((code) => listWords(error).includes(String(code)));
+
 /** Whether the person at the wallet has said no. */
 export const isRefusal = (error: unknown): boolean =>
   listWords(error).some((words) => CODES.includes(words) || BY_USER.test(words));

@@ -1,77 +1,48 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
-import { WrongChain, chainName, chainOf, sentenceOf, switchChain } from "./wallet.ts";
-import type { Provider, Sending, Transaction } from "./wallet.ts";
-import { readAccount, useWallet } from "./wallets.ts";
+import { useEffect, useState } from "preact/hooks";
+import { begin, dismiss, isOpen, leave, useAttempt } from "./attempt.ts";
+import type { Action, Attempt, Origin } from "./attempt.ts";
+import { chainName, switchChain } from "./network.ts";
+import type { Transaction } from "./transaction.ts";
+import { useWallet } from "./wallets.ts";
 
-/** After so long a wallet's window waits unseen, or a device is not plugged in. */
-const SILENT_MS = 8_000;
-/** After so long a transaction may be waiting for people, or may have been dropped. */
-const SLOW_MS = 60_000;
-
-/** What became of the last click, and what can be done about it. */
 interface News {
-  readonly text: string;
-  readonly onSwitch?: () => void;
+  readonly attempt: Attempt;
+  readonly onSwitch: () => void;
 }
 
-/** One transaction at a time through the chosen wallet. An action resolves with the sentence that tells of its success. */
-export function useSending(chainId: number, then = "Try again.") {
+/** Lets a part of the page send through the chosen wallet. `news` tells what became of its last click. */
+export function useSending(chainId: number, then = "Try again.", closesOnSuccess = false) {
   const { wallet } = useWallet();
-  const [news, setNews] = useState<News | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  /** It outlasts `isBusy`, which ends when a wallet or the chain is slow. */
-  const [isPending, setPending] = useState(false);
-  const running = useRef<AbortController | null>(null);
-  useEffect(() => () => running.current?.abort(), []);
+  const attempt = useAttempt();
+  const [origin] = useState<Origin>({ isShown: true, closesOnSuccess });
+  useEffect(
+    () => () => {
+      leave(origin);
+    },
+    [],
+  );
 
-  const attempt = async (provider: Provider, action: (sending: Sending) => Promise<string>) => {
-    running.current?.abort();
-    const { signal } = (running.current = new AbortController());
-    const say = (latest: News, isWaiting = false) => {
-      if (signal.aborted) return;
-      setNews(latest);
-      setBusy(isWaiting);
-    };
-    setPending(true);
-    say({ text: "Confirm in your wallet." }, true);
-    let timer = setTimeout(say, SILENT_MS, { text: "Your wallet has not answered. Look for its window." });
-    const onSent = () => {
-      clearTimeout(timer);
-      say({ text: "Sent. Waiting for the chain." }, true);
-      timer = setTimeout(say, SLOW_MS, { text: "Not on the chain yet. A Safe waits for its other signers." });
-    };
-    const change = async () => {
-      await switchChain(provider, chainId);
-
-      // Some wallets answer as if they had switched, and stay where they are.
-      const own = await chainOf(provider);
-      if (own !== chainId)
-        throw new WrongChain(
-          `Your wallet is still on ${chainName(own)}. Choose ${chainName(chainId)} in the wallet itself.`,
-        );
+  /** Null without a wallet. */
+  const start = wallet === undefined ? null : (action: Action) => void begin(origin, { wallet, chainId }, action);
+  const onSwitch = (): void =>
+    start?.(async (sending) => {
+      await switchChain(sending);
 
       return `Your wallet is on ${chainName(chainId)}. ${then}`;
-    };
-    try {
-      say({ text: await action({ wallet: provider, chainId, onSent, signal }) });
-    } catch (error) {
-      const onSwitch = () => void attempt(provider, change);
-      say({ text: sentenceOf(error), ...(error instanceof WrongChain ? { onSwitch } : {}) });
-    } finally {
-      clearTimeout(timer);
-      if (!signal.aborted) setPending(false);
-      // The action may have connected the wallet.
-      readAccount();
-    }
-  };
-  /** Null without a wallet. */
-  const start =
-    wallet === undefined
-      ? null
-      : (action: (sending: Sending) => Promise<string>) => void attempt(wallet, action);
-  return { news, isBusy, isPending, start };
+    });
+  const news: News | null = attempt?.origin === origin ? { attempt, onSwitch } : null;
+
+  return { news, isBusy: isOpen(attempt), isPending: news !== null && isOpen(attempt), start };
 }
+
+const Dismissal = () => (
+  <button type="button" class="quiet" onClick={dismiss}>
+    I have checked my wallet
+  </button>
+);
+
+const NOT_TWICE = "Nothing else is sent until this has ended, or you have made sure that it will not go through.";
 
 export const Status = ({
   news,
@@ -80,37 +51,40 @@ export const Status = ({
   readonly news: News | null;
   readonly otherwise?: string;
 }) => (
-  <p role="status">
-    {news?.text ?? otherwise}
-    {news?.onSwitch !== undefined && (
-      <>
-        {" "}
-        <button type="button" onClick={news.onSwitch}>
-          Switch
-        </button>
-      </>
+  <>
+    <p role="status">
+      {news?.attempt.text ?? otherwise}
+      {news?.attempt.isOnWrongChain === true && (
+        <>
+          {" "}
+          <button type="button" onClick={news.onSwitch}>
+            Switch
+          </button>
+        </>
+      )}
+    </p>
+    {news?.attempt.phase === "stalled" && (
+      <p class="small">
+        {NOT_TWICE} <Dismissal />
+      </p>
     )}
-  </p>
+  </>
 );
 
-export function WalletChoice() {
-  const { wallets, chosen, choose } = useWallet();
-  if (wallets.length < 2) return null;
+/** Tells of an attempt whose form is no longer on the screen, on whichever tab is. */
+export function AttemptNotice() {
+  const attempt = useAttempt();
+  if (attempt === null || attempt.origin?.isShown === true || attempt.text === "") return null;
+
   return (
-    <label>
-      With{" "}
-      <select
-        onChange={(event) => {
-          choose(event.currentTarget.value);
-        }}
-      >
-        {wallets.map(({ info: { uuid, name } }) => (
-          <option key={uuid} value={uuid} selected={uuid === chosen}>
-            {name}
-          </option>
-        ))}
-      </select>
-    </label>
+    <p class={`attempt ${attempt.phase === "stalled" ? "trouble" : "panel"}`} role="status">
+      {attempt.text} {attempt.phase === "stalled" && [NOT_TWICE, " ", <Dismissal key="dismissal" />]}
+      {attempt.phase === "over" && (
+        <button type="button" class="quiet" onClick={dismiss}>
+          OK
+        </button>
+      )}
+    </p>
   );
 }
 

@@ -5,13 +5,12 @@ import { Action, Ballot } from "./ballot.tsx";
 import { Fold } from "./chart.tsx";
 import { Check } from "./check.tsx";
 import { Badge, Notices, Quorum } from "./decision.tsx";
-import { Delegation } from "./delegation.tsx";
 import { isOutdated, useRoute } from "./feeds.ts";
 import type { Shown } from "./feeds.ts";
 import { utc } from "./format.ts";
+import { loadOnVisit } from "./load-on-visit.tsx";
 import { useOwnVote } from "./own-vote.ts";
 import { ProposerText } from "./proposer-text.tsx";
-import { WalletChoice } from "./sending.tsx";
 import { Reasons, Timeline, Voters } from "./vote-history.tsx";
 import { FoldedTerms } from "./terms.tsx";
 import { findScales } from "./vote-view/bars.ts";
@@ -155,15 +154,13 @@ interface DelegationProps {
   readonly note: string;
 }
 
-/** The ballot and the actions have their own choice of wallet. */
-const FoldedDelegation = ({ vote: { token, state }, chainId, note }: DelegationProps) =>
+/** Checking an address takes a hash function, for which the first view has no room. */
+const Delegation = loadOnVisit(async () => (await import("./delegation.tsx")).Delegation);
+
+const FoldedDelegation = ({ vote: { token }, chainId, note }: DelegationProps) =>
   token == null ? null : (
     <Fold title="Delegate your votes">
-      {() => (
-        <Delegation token={token} chainId={chainId} note={note}>
-          {!["active", "succeeded", "queued"].includes(state) && <WalletChoice />}
-        </Delegation>
-      )}
+      {() => <Delegation token={token} chainId={chainId} note={note} />}
     </Fold>
   );
 

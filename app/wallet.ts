@@ -2,15 +2,9 @@ import type { Hex } from "../committee/lib/hex.ts";
 import { VOTE_STATES } from "../committee/page/types.ts";
 import type { VoteState } from "../committee/page/types.ts";
 import { HAS_VOTED, VOTES_THEN } from "../committee/proposals/chain/governors/getters.ts";
-import { watchNonce } from "./nonce.ts";
-import type { Requester } from "./nonce.ts";
-import { isRefusal } from "./refusal.ts";
-
-/** A wallet's connection to its chain (EIP-1193). */
-export interface Provider extends Requester {
-  on?(event: string, listener: () => void): void;
-  removeListener?(event: string, listener: () => void): void;
-}
+import { connect } from "./network.ts";
+import { BallotError, send, sentenceOf } from "./transaction.ts";
+import type { Progress, Provider, Sending, Transaction } from "./transaction.ts";
 
 export const word = (value: string | bigint | number): string => BigInt(value).toString(16).padStart(64, "0");
 
@@ -33,12 +27,6 @@ const encode = ([name, ...args]: Call): Hex => `${SELECTORS[name]}${args.map(wor
 export type Support = "against" | "for" | "abstain";
 
 type Proposal = Pick<VoteState, "governor" | "id" | "ballots" | "token" | "votesAsOf">;
-
-export interface Transaction {
-  readonly to: string;
-  readonly value: string;
-  readonly data: string;
-}
 
 /** The votes that the governor takes. */
 export const listSides = ({ ballots }: Proposal): readonly Support[] =>
@@ -134,107 +122,6 @@ async function stateOf(
     : state;
 }
 
-export const chainOf = async (wallet: Provider): Promise<number> =>
-  Number(await wallet.request({ method: "eth_chainId" }));
-
-/** Why a transaction was not sent or did nothing, in a sentence for its sender. */
-export class BallotError extends Error {}
-
-/** The wallet is on another chain, and may be asked to change. */
-export class WrongChain extends BallotError {}
-
-/** Another transaction of the account was mined in its place, and did not do its job. */
-export class Replaced extends BallotError {}
-
-const REPLACED = {
-  surely: "The transaction was cancelled or replaced in your wallet.",
-  probably:
-    "Another transaction of your account was mined, so this one was probably cancelled or replaced. Check that in your wallet.",
-} as const;
-
-const CHAINS: Readonly<Record<number, string>> = {
-  1: "Ethereum",
-  10: "Optimism",
-  137: "Polygon",
-  8453: "Base",
-  42161: "Arbitrum",
-  43114: "Avalanche",
-  11155111: "Sepolia",
-};
-export const chainName = (chainId: number): string => CHAINS[chainId] ?? `chain ${chainId}`;
-
-const RECEIPT_MS = 1_500;
-const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-
-export interface Sending {
-  readonly chainId: number;
-  readonly wallet: Provider;
-  /** The wallet has sent it: what follows is up to the chain. */
-  readonly onSent: () => void;
-  /** Ends the waiting. */
-  readonly signal?: AbortSignal;
-}
-
-export async function connect({ wallet, chainId }: Sending, subject = "vote"): Promise<string> {
-  const [account] = (await wallet.request({ method: "eth_requestAccounts" })) as readonly string[];
-  if (account === undefined) throw new BallotError("Your wallet shows no account. Unlock it and try again.");
-  const own = await chainOf(wallet);
-  if (own !== chainId)
-    throw new WrongChain(`Your wallet is on ${chainName(own)}, this ${subject} on ${chainName(chainId)}.`);
-  return account;
-}
-
-interface Receipt {
-  readonly status?: string | null;
-  readonly transactionHash?: unknown;
-}
-
-/** What the contract shows of a transaction's purpose. */
-type Progress = "done" | "too late" | "open" | "unread";
-
-/**
- * Sends a transaction and waits for its end. One that is sped up, or sent by a Safe, is mined under another hash than the
- * wallet gave, so the contract is asked too. Rejects with `Replaced` where its nonce is spent and its job is not done.
- */
-export async function send(
-  transaction: Transaction & { readonly from: string },
-  { wallet, onSent, signal }: Sending,
-  look: () => Promise<Progress>,
-): Promise<"done" | "too late" | "reverted"> {
-  const readSpent = await watchNonce(wallet, transaction.from);
-  const hash = await wallet.request({ method: "eth_sendTransaction", params: [transaction] });
-  onSent();
-
-  let wasLate = false;
-  let wasSpent = false;
-  for (; ; await pause(RECEIPT_MS)) {
-    signal?.throwIfAborted();
-
-    // The nonce comes first: what has spent it shows in the answers that follow.
-    const byNonce = await readSpent(hash);
-    const receipt = await wallet
-      .request({ method: "eth_getTransactionReceipt", params: [hash] })
-      .catch(() => undefined);
-    const { status, transactionHash = hash } = (receipt ?? {}) as Receipt;
-    const isMined = status != null && BigInt(status) === 1n;
-    if (isMined && transactionHash === hash) return "done";
-
-    const progress = await look();
-    if (progress === "done") return "done";
-    if (status != null && !isMined) return "reverted";
-
-    // Some wallets answer with the receipt of the replacement.
-    const spent = isMined ? "surely" : byNonce;
-    const isSpent = spent !== "no" && progress === "open" && receipt !== undefined;
-
-    // Twice, since it may have been mined between two questions.
-    if (progress === "too late" && wasLate) return "too late";
-    if (isSpent && wasSpent) throw new Replaced(REPLACED[spent]);
-    wasLate = progress === "too late";
-    wasSpent = isSpent;
-  }
-}
-
 export interface CastInput extends Sending {
   readonly proposal: Proposal;
   readonly support: Support;
@@ -314,24 +201,4 @@ export async function recordExemption(transaction: Transaction, sending: Sending
   });
 
   if ((await send(call, sending, () => Promise.resolve("unread"))) !== "done") throw new BallotError(REFUSED);
-}
-
-export const switchChain = (wallet: Provider, chainId: number): Promise<unknown> =>
-  wallet.request({
-    method: "wallet_switchEthereumChain",
-    params: [{ chainId: `0x${chainId.toString(16)}` }],
-  });
-
-/** Codes of EIP-1193 and EIP-3085 that people meet. */
-const SENTENCES: Readonly<Record<number, string>> = {
-  4902: "Your wallet does not know this network. Add it there, then try again.",
-  [-32002]: "Your wallet has not answered. Look for its window.",
-};
-
-/** A failure in a sentence; a wallet's own words are quoted, and are plain text as everything here. */
-export function sentenceOf(error: unknown): string {
-  if (error instanceof BallotError) return error.message;
-  if (isRefusal(error)) return "You cancelled. Nothing was sent.";
-  const { code, message } = (error ?? {}) as { readonly code?: number; readonly message?: string };
-  return SENTENCES[code ?? 0] ?? `Nothing was sent. Your wallet says: ${message ?? "nothing"}`;
 }

@@ -1,17 +1,23 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Provider } from "./wallet.ts";
+import { recall, remember } from "./storage.ts";
+import { sentenceOf } from "./transaction.ts";
+import type { Provider } from "./transaction.ts";
+
+const STORAGE_KEY = "breakwater.wallet";
 
 interface Announcement {
-  readonly info: { readonly uuid: string; readonly name: string };
+  readonly info: { readonly rdns?: string; readonly name: string };
   readonly provider: Provider;
 }
 
 /** One list and one choice for the whole page. */
 const announced = new Map<string, Announcement>();
-let chosen = "";
+let chosen = recall(STORAGE_KEY) ?? "";
 const listeners = new Set<() => void>();
 /** What the chosen wallet shows without being asked; null until its owner has connected it. */
 let account: string | null = null;
+/** Why the wallet has not connected when it was last asked to. */
+let refusal: string | null = null;
 let followed: Provider | undefined;
 
 /** `window.ethereum` is taken only where no wallet announces itself, as in some wallets' own browsers. */
@@ -28,7 +34,10 @@ function tell(): void {
 
 async function askForAccount(method: string): Promise<void> {
   const wallet = findWallet();
-  const accounts = await wallet?.request({ method }).catch(() => []);
+  const accounts = await wallet?.request({ method }).catch((error: unknown) => {
+    if (method === "eth_requestAccounts") refusal = sentenceOf(error).replace(/ ?Nothing was sent\. ?/, "");
+    return [];
+  });
   if (wallet !== findWallet()) return;
 
   account = (accounts as readonly string[] | undefined)?.[0] ?? null;
@@ -36,7 +45,11 @@ async function askForAccount(method: string): Promise<void> {
 }
 
 /** Opens the wallet's window. */
-export const connectWallet = (): Promise<void> => askForAccount("eth_requestAccounts");
+export function connectWallet(): Promise<void> {
+  refusal = null;
+
+  return askForAccount("eth_requestAccounts");
+}
 
 export function readAccount(): void {
   void askForAccount("eth_accounts");
@@ -51,6 +64,7 @@ function followWallet(): void {
     wallet?.on?.("accountsChanged", readAccount);
     followed = wallet;
     account = null;
+    refusal = null;
     readAccount();
   }
   tell();
@@ -59,14 +73,16 @@ function followWallet(): void {
 // Each wallet announces itself (EIP-6963), so that several do not fight over `window.ethereum`.
 addEventListener("eip6963:announceProvider", (event) => {
   const { detail } = event as CustomEvent<Announcement>;
-  announced.set(detail.info.uuid, detail);
+  // Its uuid changes with every visit.
+  announced.set(`${detail.info.rdns ?? ""} ${detail.info.name}`, detail);
   followWallet();
 });
 dispatchEvent(new Event("eip6963:requestProvider"));
 followWallet();
 
-function choose(uuid: string): void {
-  chosen = uuid;
+function choose(key: string): void {
+  chosen = key;
+  remember(STORAGE_KEY, key);
   followWallet();
 }
 
@@ -82,5 +98,14 @@ export function useWallet() {
     listener();
     return () => void listeners.delete(listener);
   }, []);
-  return { wallets: [...announced.values()], chosen, choose, wallet: findWallet(), account };
+  const wallets = [...announced].map(([key, { info }]) => [key, info.name] as const);
+
+  return {
+    wallets,
+    chosen,
+    choose,
+    wallet: findWallet(),
+    account,
+    refusal: account === null ? refusal : null,
+  };
 }

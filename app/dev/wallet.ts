@@ -1,4 +1,4 @@
-import type { Provider } from "../wallet.ts";
+import type { Provider } from "../transaction.ts";
 
 /** Rejects with the sentence of `dev` where it refuses. */
 export async function post<Answer>(path: string, body: object): Promise<Answer> {

@@ -1,4 +1,4 @@
-import { Status, WalletChoice } from "../sending.tsx";
+import { Status } from "../sending.tsx";
 import { CopyBatch } from "./copy-batch.tsx";
 import { useOwnerButton } from "./owner-actions.tsx";
 import type { Acting } from "./owner-actions.tsx";
@@ -20,7 +20,7 @@ interface ButtonsProps extends Acting, Editing {
 }
 
 export function ProtectionButtons(props: ButtonsProps) {
-  const { place, offer, button, news, isOwner, isEditing, isAtRisk = false, onEdit } = props;
+  const { place, offer, button, news, isEditing, isAtRisk = false, onEdit } = props;
   const canEnd = props.canEnd && !isAtRisk;
 
   return (
@@ -40,7 +40,6 @@ export function ProtectionButtons(props: ButtonsProps) {
         )}
         {canEnd && button("End the protection", (sending) => revoke(place, sending), "quiet")}
       </div>
-      {isOwner && canEnd && !isEditing && <WalletChoice />}
       {!isEditing && <Status news={news} />}
     </>
   );

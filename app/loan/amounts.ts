@@ -1,13 +1,22 @@
-/** Smallest units of a typed amount; null for anything else. A comma is refused, since "1,500" can mean two things. */
-export function parseAmount(typed: string, decimals: number): bigint | null {
-  const [, whole = "", fraction = ""] = /^(\d*)(?:\.(\d*))?$/.exec(typed.trim()) ?? [];
-  if (whole + fraction === "" || fraction.length > decimals) return null;
+import { isAmbiguous, readAmount } from "../../committee/proposing/typed-values.ts";
 
-  return BigInt(whole + fraction.padEnd(decimals, "0"));
+/** Smallest units of a typed amount; null for anything else. Throws where it can be read in two ways. */
+export function parseAmount(typed: string, decimals: number): bigint | null {
+  const [whole, fraction = ""] = readAmount(typed.trim(), "The field")?.split(".") ?? [];
+  const digits = fraction.replace(/0+$/, "");
+  if (whole === undefined || digits.length > decimals) return null;
+
+  return BigInt(whole + digits.padEnd(decimals, "0"));
 }
 
 /** With every digit, as `parseAmount` reads it. */
 export function formatAmount(units: bigint, decimals: number): string {
+  const figure = listDigits(units, decimals);
+
+  return isAmbiguous(figure) ? `${figure}0` : figure;
+}
+
+function listDigits(units: bigint, decimals: number): string {
   const unit = 10n ** BigInt(decimals);
 
   return `${String(units / unit)}.${String(units % unit).padStart(decimals, "0")}`.replace(/\.?0*$/, "");
@@ -25,7 +34,7 @@ export function spellAmount(
   units: bigint,
   { name, decimals }: { readonly name: string; readonly decimals: number },
 ): string {
-  const figure = formatAmount(units, decimals).replace(/^\d+/, (whole) =>
+  const figure = listDigits(units, decimals).replace(/^\d+/, (whole) =>
     BigInt(whole).toLocaleString("en-US"),
   );
 

@@ -4,7 +4,7 @@ import { withNames } from "../format.ts";
 import type { Batch } from "./safe-batch.ts";
 import type { Origin, writeSafeFile } from "./safe-file.ts";
 import { Field } from "../sending.tsx";
-import { chainName } from "../wallet.ts";
+import { chainName } from "../network.ts";
 
 type Writer = { readonly writeSafeFile: typeof writeSafeFile } | "unloaded" | "failed";
 

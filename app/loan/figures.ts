@@ -42,6 +42,8 @@ export function describeFigures(
   { outdated }: Context,
 ): Pick<LoanView, "health" | "liquidationPrice"> {
   const basis = loan.alarm === undefined ? "liquidation below 1" : "at the pool's price";
+  const liquidation = describeLiquidationPrice(loan);
+  const doubt = loan.alarm === undefined ? "" : ", by a price in doubt";
 
   return {
     health: {
@@ -49,7 +51,7 @@ export function describeFigures(
       value: loan.health === null ? "unknown" : healthInWords(loan.health),
       caption: outdated === null ? basis : "when last read",
     },
-    liquidationPrice: { label: "Liquidation price", ...describeLiquidationPrice(loan) },
+    liquidationPrice: { label: "Liquidation price", ...liquidation, caption: liquidation.caption + doubt },
   };
 }
 
@@ -71,11 +73,16 @@ export function describeReference({ alarm }: LoanState, { outdated }: Context): 
 export const sumDebtUsd = ({ assets }: LoanState): number =>
   assets.reduce((sum, { debtUsd }) => sum + debtUsd, 0);
 
-export function listHoldings({ assets }: LoanState): Holding[] {
+export function listHoldings({ assets, alarm }: LoanState): Holding[] {
   const listSide = (side: Holding["side"], figure: "collateralUsd" | "debtUsd"): Holding[] =>
     assets
       .filter((asset) => asset[figure] > 0)
-      .map((asset) => ({ side, name: withNames(asset.name, {}), value: usd(asset[figure]) }));
+      .map((asset) => ({
+        side,
+        name: withNames(asset.name, {}),
+        value: usd(asset[figure]),
+        isInDoubt: alarm?.assets.some((one) => one.asset === asset.asset) === true,
+      }));
 
   return [...listSide("Collateral", "collateralUsd"), ...listSide("Debt", "debtUsd")];
 }

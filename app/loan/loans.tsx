@@ -33,6 +33,11 @@ export const LoanList = ({ warnings, loans, emptyPools, asOf, owner }: LoansView
     {emptyPools.map(({ key, ...pool }) => (
       <EmptyPool key={key} {...pool} owner={owner} />
     ))}
+    {owner !== null && loans.length === 0 && emptyPools.length > 0 && (
+      <p class="small whole-address">
+        If you expected a loan, compare every digit: <code>{owner.owner}</code>
+      </p>
+    )}
     <p class="small soft">{asOf}</p>
   </>
 );
@@ -42,15 +47,9 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
   const acting = useOwnerActions(owner, protection);
   const [opened, setOpened] = useState<OfferView | null>(null);
   const [remedy, setRemedy] = useState<Remedy | null>(null);
-  const [paid, setPaid] = useState("");
 
-  const closeRemedy = (news: string): void => {
+  const closeRemedy = (): void => {
     setRemedy(null);
-    setPaid(news);
-  };
-  const openRemedy = (chosen: Remedy): void => {
-    setRemedy(chosen);
-    setPaid("");
   };
 
   return (
@@ -67,15 +66,12 @@ function Loan({ owner, ...loan }: Omit<LoanView, "key"> & Owned) {
             <KeyFigure {...loan.liquidationPrice} kind="" />
           </div>
           {gauge !== null && <Gauge {...gauge} />}
-          <p role="status" class={paid === "" ? "" : "note"}>
-            {paid}
-          </p>
           {!remedies.isUrgent && <Protection {...protection} />}
           <p class="advice">
             <b>What to do:</b> {loan.advice}
           </p>
           {remedies.isUrgent && owner !== null && (
-            <RemedyButtons {...remedies} opened={remedy} onOpen={openRemedy} />
+            <RemedyButtons {...remedies} opened={remedy} onOpen={setRemedy} />
           )}
           {remedies.isUrgent && <Protection {...protection} />}
           {acting !== null && (
@@ -128,10 +124,11 @@ function EmptyPool({ sale, sentence, protection, topics, owner }: Omit<EmptyPool
   );
 }
 
-const Sale = ({ isLiquidation, sentence, detail, when, evidence }: SaleView) => (
+const Sale = ({ isLiquidation, sentence, detail, total, when, evidence }: SaleView) => (
   <section class={`sale ${isLiquidation ? "second" : "first"}`}>
     <h2 aria-live="polite">{sentence}</h2>
     <p>{detail}</p>
+    {total !== null && <p>{total}</p>}
     <div class="soft">
       <span>{when}</span>
       {evidence !== null && <TransactionLink {...evidence} />}
@@ -163,11 +160,11 @@ const Position = ({
 }) => (
   <section class="panel position">
     <ul aria-label="Collateral and debt">
-      {holdings.map(({ side, name, value }, place) => (
+      {holdings.map(({ side, name, value, isInDoubt }, place) => (
         <li key={place}>
           <AssetMark name={name} />
           <span>
-            {name} <span class="small soft">{side}</span>
+            {name} <span class="small soft">{side}{isInDoubt && ", price in doubt"}</span>
           </span>{" "}
           <b>{value}</b>
         </li>

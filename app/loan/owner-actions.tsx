@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
 import { useSending } from "../sending.tsx";
-import type { Sending } from "../wallet.ts";
+import type { Sending, TransactionState } from "../transaction.ts";
 import { useWallet } from "../wallets.ts";
 import { headOf } from "./transact.ts";
 import type { ProtectionView } from "./types.ts";
@@ -19,11 +19,12 @@ export interface Owner {
 
 export type Acting = NonNullable<ReturnType<typeof useOwnerActions>>;
 
-type Action = (sending: Sending) => Promise<void>;
+/** Resolves with a sentence where the view itself does not tell of its success. */
+type Action = (sending: Sending) => Promise<unknown>;
 
 /** Buttons that only the wallet of the loan's owner gets, and what became of the last click. */
-export function useOwnerButton(owner: Owner | null) {
-  const { news, isBusy, isPending, start } = useSending(owner?.chainId ?? 0);
+export function useOwnerButton(owner: Owner | null, { closesOnSuccess = false } = {}) {
+  const { news, isBusy, isPending, start } = useSending(owner?.chainId ?? 0, "Try again.", closesOnSuccess);
   const { account } = useWallet();
 
   const isOwner = owner !== null && account?.toLowerCase() === owner.owner;
@@ -35,8 +36,7 @@ export function useOwnerButton(owner: Owner | null) {
         class={tone}
         disabled={isBusy || owner.isBehind}
         onClick={() => {
-          // The view itself tells of a success.
-          start((sending) => change(action, sending, owner.onChanged).then(() => ""));
+          start((sending) => change(action, sending, owner.onChanged));
         }}
       >
         {name}
@@ -50,7 +50,7 @@ export function useOwnerButton(owner: Owner | null) {
 export function useOwnerActions(owner: Owner | null, protection: ProtectionView | null) {
   const { news, isBusy, isOwner, button } = useOwnerButton(owner);
   const isStale = useIsStale(
-    news,
+    news?.attempt ?? null,
     isBusy || owner?.isBehind === true ? null : (protection?.sentence ?? null),
   );
   const actions = protection?.actions ?? null;
@@ -76,16 +76,19 @@ function useIsStale(news: object | null, sentence: string | null): boolean {
 }
 
 /** Whatever was sent, and however it ended, the page waits for the node to read it. */
-async function change(action: Action, sending: Sending, onChanged: Owner["onChanged"]): Promise<void> {
-  const sent = { any: false };
-  const onSent = () => {
-    sent.any = true;
-    sending.onSent();
+async function change(action: Action, sending: Sending, onChanged: Owner["onChanged"]): Promise<string> {
+  const states = new Set<TransactionState>();
+  const onState: Sending["onState"] = (state, words) => {
+    states.add(state);
+    sending.onState(state, words);
   };
 
   try {
-    await action({ ...sending, onSent });
+    const news = await action({ ...sending, onState });
+
+    return typeof news === "string" ? news : "";
   } finally {
-    if (sent.any) onChanged((await headOf(sending.wallet).catch(() => ({ block: 0 }))).block);
+    if (states.has("sent") || states.has("unknown") || states.has("mined"))
+      onChanged((await headOf(sending.wallet).catch(() => ({ block: 0 }))).block);
   }
 }

@@ -1,7 +1,7 @@
 import type { Bounds } from "../../committee/jobs/deleverager/terms.ts";
 import type { Offer } from "../../committee/page/borrower/types.ts";
 import { word } from "../wallet.ts";
-import type { Transaction } from "../wallet.ts";
+import type { Transaction } from "../transaction.ts";
 
 /** What is asked of the deleverager, the pool and its tokens. */
 export const SELECTORS = {

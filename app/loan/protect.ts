@@ -11,8 +11,9 @@ import {
 import type { ChosenTerms, Place, Word } from "./protect-calls.ts";
 import { ask, connectOwner, headOf, transact } from "./transact.ts";
 import { mayBeRefusal } from "../refusal.ts";
-import { BallotError, read, sentenceOf, word } from "../wallet.ts";
-import type { Provider, Sending } from "../wallet.ts";
+import { BallotError, sentenceOf } from "../transaction.ts";
+import { read, word } from "../wallet.ts";
+import type { Provider, Sending } from "../transaction.ts";
 
 const HOUR = 3_600;
 

@@ -1,7 +1,6 @@
 import { useId, useRef, useState } from "preact/hooks";
-import { followPayment, useIsInterrupted } from "../open-payments.tsx";
-import { Status, WalletChoice } from "../sending.tsx";
-import type { Sending } from "../wallet.ts";
+import { Status } from "../sending.tsx";
+import type { Sending } from "../transaction.ts";
 import { formatAmount, spellAmount } from "./amounts.ts";
 import { CopyBatch } from "./copy-batch.tsx";
 import { FormPanel } from "./form-panel.tsx";
@@ -47,14 +46,13 @@ export function RemedyButtons({ offered, refusals, opened, onOpen }: ButtonsProp
 interface FormProps extends RemediesView {
   readonly owner: Owner;
   readonly opened: Remedy;
-  /** With the sentence that tells of a payment, or with none. */
-  readonly onClose: (news: string) => void;
+  readonly onClose: () => void;
 }
 
 /** While the remedy is not offered, for example because the node is busy, the form keeps its amount and the sending waits. */
 export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
   const { pool, loan, targetHealth, offered, refusals } = view;
-  const sender = useOwnerButton(owner);
+  const sender = useOwnerButton(owner, { closesOnSuccess: true });
   const prefill = (one: Remedy) => ({
     asset: one.asset,
     typed: formatAmount(listAmounts(loan, one, targetHealth)[0]?.units ?? 0n, one.decimals),
@@ -68,9 +66,7 @@ export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
   return (
     <FormPanel
       title={REMEDY_NAMES[opened.kind]}
-      onClose={() => {
-        onClose("");
-      }}
+      onClose={onClose}
     >
       <fieldset disabled={sender.isPending}>
         {choices.some((one) => one !== remedy) && (
@@ -187,16 +183,14 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
   if (!sender.isPending) shown.current = current;
   const { figures, warning, batch } = shown.current;
 
-  const isInterrupted = useIsInterrupted();
-
-  const pay = async (sending: Sending): Promise<void> => {
-    await followPayment(sendPayment(payment, sending), sending.signal);
-    if (sending.signal?.aborted === true) return;
+  const pay = async (sending: Sending): Promise<string> => {
+    await sendPayment(payment, sending);
 
     const isAll = remedy.kind === "repay" && units > BigInt(remedy.owed);
-    onClose(
-      `You ${remedy.kind === "repay" ? "repaid" : "added"} ${isAll ? `the ${remedy.name}` : spellAmount(units, remedy)}.`,
-    );
+    const news = `You ${remedy.kind === "repay" ? "repaid" : "added"} ${isAll ? `the ${remedy.name}` : spellAmount(units, remedy)}.`;
+    onClose();
+
+    return news;
   };
 
   return (
@@ -214,20 +208,18 @@ function Confirmation({ loan, targetHealth, owner, payment, sender, onClose }: C
           ))}
         </ol>
       )}
-      {sender.isOwner ? (
-        <WalletChoice />
-      ) : (
+      {!sender.isOwner && (
         <p class="note">Connect the wallet of the loan's owner, or take the transactions from here.</p>
       )}
       {sender.isPending ? (
         <p class="note">Keep this form open until the last step is confirmed.</p>
-      ) : isInterrupted ? (
-        <p class="note">Answer the notice about the interrupted payment first.</p>
+      ) : sender.isBusy ? (
+        <p class="note">Another transaction is still open.</p>
       ) : (
         sender.button(batch.name, pay)
       )}
       <Status news={sender.news} />
-      {!sender.isPending && !isInterrupted && <CopyBatch {...owner} batch={batch} />}
+      {!sender.isBusy && <CopyBatch {...owner} batch={batch} />}
     </>
   );
 }

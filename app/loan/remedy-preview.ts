@@ -1,15 +1,15 @@
 import type { LoanAsset, LoanState } from "../../committee/page/borrower/types.ts";
+import { messageOf } from "../../committee/lib/errors.ts";
 import { healthInWords } from "../format.ts";
 import { parseAmount, roundAmount, spellAmount } from "./amounts.ts";
+import { computeShortfall, valueSides } from "./shortfall.ts";
+import type { Prices } from "./shortfall.ts";
+import { isDanger } from "./topics.ts";
 import type { Figure, Remedy } from "./types.ts";
 
-/** Interest must not take the health below its target before the transaction is mined. */
-const TARGET_MARGIN = 1.0001;
-
-type Prices = "pool" | "reference";
-
 /** The loan's two sides in USD, and by how much one smallest unit of the remedy moves its side. NaN where a price is unknown. */
-function valueLoan({ assets, alarm }: LoanState, remedy: Remedy, prices: Prices) {
+function valueLoan(loan: LoanState, remedy: Remedy, prices: Prices) {
+  const { assets, alarm } = loan;
   const reprice = ({ asset, priceUsd }: LoanAsset): number => {
     const doubted = prices === "reference" ? alarm?.assets.find((one) => one.asset === asset) : undefined;
     return doubted === undefined ? 1 : (doubted.referenceUsd ?? NaN) / (priceUsd ?? NaN);
@@ -19,8 +19,7 @@ function valueLoan({ assets, alarm }: LoanState, remedy: Remedy, prices: Prices)
   const weight = remedy.kind === "add" ? held.backingUsd / held.collateralUsd : 1;
 
   return {
-    backingUsd: assets.reduce((sum, one) => sum + one.backingUsd * reprice(one), 0),
-    debtUsd: assets.reduce((sum, one) => sum + one.debtUsd * reprice(one), 0),
+    ...valueSides(loan, prices),
     ownDebtUsd: held.debtUsd * reprice(held),
     unitUsd: (weight * remedy.priceUsd * reprice(held)) / 10 ** remedy.decimals,
   };
@@ -36,16 +35,9 @@ export function computeHealth(loan: LoanState, remedy: Remedy, units: bigint, pr
     : backingUsd / (debtUsd - Math.min(movedUsd, ownDebtUsd));
 }
 
-/** The round amount that reaches a health at the pool's prices and at the reference prices. It may exceed `remedy.most`. */
-export function computeAmount(loan: LoanState, remedy: Remedy, health: number): bigint {
-  const target = health * TARGET_MARGIN;
-  const needs = (["pool", "reference"] as const).map((prices) => {
-    const { backingUsd, debtUsd, unitUsd } = valueLoan(loan, remedy, prices);
-    return (remedy.kind === "add" ? target * debtUsd - backingUsd : debtUsd - backingUsd / target) / unitUsd;
-  });
-
-  return roundAmount(BigInt(Math.ceil(Math.max(1, ...needs.filter(Number.isFinite)))), 4, "up");
-}
+/** It may exceed `remedy.most`. */
+export const computeAmount = (loan: LoanState, remedy: Remedy, health: number): bigint =>
+  computeShortfall(loan, remedy.kind, health, (prices) => valueLoan(loan, remedy, prices).unitUsd);
 
 export interface AmountPreset {
   readonly name: string;
@@ -76,9 +68,14 @@ export function describeLimit(remedy: Remedy): string {
 
 /** The typed amount in smallest units, or the sentence that refuses it. */
 export function checkAmount(typed: string, remedy: Remedy): bigint | string {
-  const units = parseAmount(typed, remedy.decimals);
-  if (units === null)
-    return `Enter a number such as 1250.5, without commas and with at most ${remedy.decimals} decimals.`;
+  let units: bigint | null;
+  try {
+    units = parseAmount(typed, remedy.decimals);
+  } catch (error) {
+    return messageOf(error);
+  }
+
+  if (units === null) return `Enter a number such as 1,250.5, with at most ${remedy.decimals} decimals.`;
   if (units === 0n) return "Enter more than 0.";
 
   return units > remedy.most ? `That is too much. ${describeLimit(remedy)}` : units;
@@ -104,7 +101,7 @@ export function previewRemedy(
   const staysBelow = (health: number): boolean =>
     bases.some((prices) => computeHealth(loan, remedy, units, prices) < health);
   if (staysBelow(1)) return { figures, warning: "This is not enough: the loan could still be liquidated." };
-  if (loan.votes.some(({ after }) => after?.isDue))
+  if (loan.votes.some((effect) => isDanger(effect, loan.health)))
     return {
       figures,
       warning:

@@ -1,6 +1,6 @@
 import { encodeApproval, encodeProtection, listTermWords } from "./protect-calls.ts";
 import type { ChosenTerms, Place } from "./protect-calls.ts";
-import type { Transaction } from "../wallet.ts";
+import type { Transaction } from "../transaction.ts";
 
 /** Transactions that the loan's owner sends in this order, from a Safe or another device. */
 export interface Batch {

@@ -1,6 +1,6 @@
-import type { PastEvent } from "../../committee/page/borrower/types.ts";
-import { count, feeInWords, healthInWords, span, usd } from "../format.ts";
-import { describeAmount } from "./topics.ts";
+import type { History, PastEvent } from "../../committee/page/borrower/types.ts";
+import { count, feeInWords, healthInWords, listNames, span, usd } from "../format.ts";
+import { describeAmount, describeBonus } from "./topics.ts";
 import type { Context, SaleView } from "./types.ts";
 
 /** The last time that a keeper or a liquidator took collateral; null where none is known. */
@@ -19,14 +19,28 @@ export function describeLatestSale({ inPool: { history }, now, state, isRun }: C
     isLiquidation,
     sentence: `${isLiquidation ? "A liquidator took" : "A keeper sold"} ${describeAmount(latest.taken)} and repaid ${describeAmount(latest.repaid)}.`,
     detail: describeCost(latest),
+    total: history.repayments > 0 && earlier !== "" ? describeTotal(history) : null,
     when: `${span(Math.max(0, now - latest.time))} ago${earlier === "" ? "" : `, after ${earlier}`}`,
     evidence: isRun ? null : { chainId: state.chainId, txHash: latest.transaction },
   };
 }
 
-function describeCost({ feeBps, feeUsd, healthBefore, healthAfter }: PastEvent): string {
+function describeTotal({ events, repayments, feesUsd }: History): string {
+  const sales = events.filter(({ kind }) => kind === "repayment");
+  const sold = [...Map.groupBy(sales, ({ taken }) => taken.name)].map(([name, own]) =>
+    describeAmount({ name, amount: own.reduce((sum, { taken }) => sum + taken.amount, 0) }),
+  );
+
+  const amounts = sales.length < repayments ? `more than ${listNames(sold) || "is listed"}` : listNames(sold);
+  const fees = feesUsd === null ? "fees of unknown worth" : `${usd(feesUsd)} in fees`;
+
+  return `In ${count(repayments, "sale")}, keepers have sold ${amounts}, for ${fees}.`;
+}
+
+function describeCost(event: PastEvent): string {
+  const { feeBps, feeUsd, healthBefore, healthAfter } = event;
   if (feeBps === null || healthBefore === null || healthAfter === null)
-    return "The health was below 1. What was taken includes the liquidator's bonus.";
+    return `The health was below 1. ${describeBonus(event)}`;
 
   const fee = feeUsd === null ? feeInWords(feeBps) : `${usd(feeUsd)} (${feeInWords(feeBps)})`;
 

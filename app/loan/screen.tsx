@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
+import { findAddressFault } from "../../committee/lib/typed-address.ts";
 import type { Shown } from "../feeds.ts";
-import { isAddress, withNames } from "../format.ts";
+import { withNames } from "../format.ts";
 import { connectWallet, useWallet } from "../wallets.ts";
 import { useFollowed } from "./follow.ts";
 import { LoanList } from "./loans.tsx";
@@ -19,7 +20,8 @@ export const LoanScreen = ({ id, ...feed }: Shown & { readonly id: string }) =>
 function NodeLoans({ linked, ...feed }: Shown & { readonly linked: string }) {
   const { account } = useWallet();
   const address = linked === "" ? (account ?? "") : linked;
-  const isValid = isAddress(address);
+  const fault = findAddressFault(address);
+  const isValid = fault === null;
 
   return (
     <>
@@ -40,7 +42,7 @@ function NodeLoans({ linked, ...feed }: Shown & { readonly linked: string }) {
         <section class="panel narrow">
           <AddressForm key={address} address={address} />
           <p role="status">
-            {address !== "" && "That is no address. An address is 0x and 40 hexadecimal digits."}
+            {address !== "" && `The borrower ${fault}.`}
           </p>
         </section>
       )}

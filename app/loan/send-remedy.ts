@@ -1,5 +1,6 @@
-import { BallotError, read, sentenceOf } from "../wallet.ts";
-import type { Sending, Transaction } from "../wallet.ts";
+import { BallotError, sentenceOf } from "../transaction.ts";
+import { read } from "../wallet.ts";
+import type { Sending, Transaction } from "../transaction.ts";
 import { spellAmount } from "./amounts.ts";
 import { encodeCall } from "./protect-calls.ts";
 import type { Name } from "./protect-calls.ts";
@@ -131,6 +132,5 @@ async function pay(payment: Payment, sending: Sending): Promise<void> {
     return hasMoved && now.balance < before.balance;
   };
 
-  sending.signal?.throwIfAborted();
   await transact(owner, { transaction, isDone, otherwise: "" }, sending);
 }

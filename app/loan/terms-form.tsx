@@ -1,7 +1,7 @@
 import { useId, useRef, useState } from "preact/hooks";
 import { triggerInWords } from "../format.ts";
-import { Status, WalletChoice } from "../sending.tsx";
-import type { Sending } from "../wallet.ts";
+import { Status } from "../sending.tsx";
+import type { Sending } from "../transaction.ts";
 import type { Editing } from "./actions.tsx";
 import { CopyBatch } from "./copy-batch.tsx";
 import { FormPanel } from "./form-panel.tsx";
@@ -144,9 +144,7 @@ function Signing({ preview, hold, place, button, isOwner, news, onEdit }: Signin
   return (
     <>
       <p class="soft">{allowance}</p>
-      {isOwner ? (
-        <WalletChoice />
-      ) : (
+      {!isOwner && (
         <p class="note">
           Only the loan's owner can sign. Connect its wallet, or take the transactions from here.
         </p>

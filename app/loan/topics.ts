@@ -34,6 +34,10 @@ export function isHarmless(effect: VoteOnLoan, health: number | null, known: rea
   return after > health * (1 - SAME) && !isPartlyTried(vote);
 }
 
+/** Whether a proposal would let the loan be liquidated. To one that is due anyway, it is a danger only if it lowers the health. */
+export const isDanger = ({ after }: VoteOnLoan, health: number | null): boolean =>
+  after?.isDue === true && (health === null || health >= 1 || (after.health ?? health) < health * (1 - SAME));
+
 /** What proposals would do to a loan. Those that may harm it are warnings, the worst first. */
 export function describeVotes({ votes, health }: LoanState, { state, isRun }: Context): Part {
   if (isRun || state.seatless !== undefined) return NOTHING;
@@ -49,7 +53,7 @@ export function describeVotes({ votes, health }: LoanState, { state, isRun }: Co
     };
   };
 
-  const due = votes.filter(({ after }) => after?.isDue);
+  const due = votes.filter((effect) => isDanger(effect, health));
   const harmless = votes.filter((effect) => !due.includes(effect) && isHarmless(effect, health, state.votes));
   const doubtful = votes.filter((effect) => !due.includes(effect) && !harmless.includes(effect));
   const none = state.missingVotes ?? "This node knows no proposal that may still be executed.";
@@ -69,16 +73,20 @@ export function describeVotes({ votes, health }: LoanState, { state, isRun }: Co
   };
 }
 
-function describeEffect({ after }: VoteOnLoan, now: number | null): string {
+function describeEffect(effect: VoteOnLoan, now: number | null): string {
+  const { after } = effect;
   if (after === null) return "This node could not try it on this loan.";
 
   const liquidated = "The loan could be liquidated at once.";
-  if (after.health === null) return after.isDue ? liquidated : "The loan could not be liquidated at once.";
+  const isWorse = isDanger(effect, now);
+  if (after.health === null && after.isDue)
+    return isWorse ? liquidated : "The pool does not tell whether it would make the loan worse.";
+  if (after.health === null) return "The loan could not be liquidated at once.";
 
   const isSame = now !== null && Math.abs(after.health - now) < SAME * now;
   const health = `The loan's health would ${isSame ? "stay" : "be"} ${healthInWords(after.health)}.`;
 
-  return after.isDue ? `${health} ${liquidated}` : health;
+  return isWorse ? `${health} ${liquidated}` : health;
 }
 
 const STOP_NAMES: Readonly<Record<Stop, string>> = {
@@ -157,11 +165,17 @@ export function describeAmount({ amount, name }: Amount): string {
   return `${figure}\u00a0${withNames(name, {})}`;
 }
 
+export const describeBonus = ({ feeUsd }: PastEvent): string =>
+  feeUsd === null
+    ? "What was taken includes the liquidator's bonus, whose worth is not known."
+    : `The liquidator's bonus cost ${usd(feeUsd)}.`;
+
 function describeEvent(event: PastEvent): Statement {
   const { kind, time, repaid, taken, feeBps, feeUsd, healthBefore, healthAfter } = event;
   const lead = `${moment(time)}:`;
   const deal = `repaid ${describeAmount(repaid)} and took ${describeAmount(taken)}.`;
-  if (kind === "liquidation") return { lead, text: `A liquidator ${deal}`, kind: "problem" };
+  if (kind === "liquidation")
+    return { lead, text: `A liquidator ${deal} ${describeBonus(event)}`, kind: "problem" };
   if (feeBps === null || healthBefore === null || healthAfter === null)
     return { lead, text: `A keeper ${deal}`, kind: "note" };
 

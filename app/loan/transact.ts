@@ -1,5 +1,7 @@
-import { BallotError, Replaced, connect, read, send } from "../wallet.ts";
-import type { Provider, Sending, Transaction } from "../wallet.ts";
+import { connect } from "../network.ts";
+import { BallotError, Replaced, send } from "../transaction.ts";
+import { read } from "../wallet.ts";
+import type { Provider, Sending, Transaction } from "../transaction.ts";
 import { encode } from "./protect-calls.ts";
 import type { Name, Place, Word } from "./protect-calls.ts";
 

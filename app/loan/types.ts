@@ -77,6 +77,8 @@ export interface SaleView {
   readonly isLiquidation: boolean;
   readonly sentence: string;
   readonly detail: string;
+  /** Of all sales by keepers, where this is not the only event. */
+  readonly total: string | null;
   readonly when: string;
   /** Null in a run, which has no chain. */
   readonly evidence: { readonly chainId: number; readonly txHash: string } | null;
@@ -151,6 +153,7 @@ export interface Holding {
   readonly side: "Collateral" | "Debt";
   readonly name: string;
   readonly value: string;
+  readonly isInDoubt: boolean;
 }
 
 export interface ChanceView {

@@ -1,9 +1,9 @@
 import type { FallChance, LoanAlarm, LoanState } from "../../committee/page/borrower/types.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { listNames, usd, withNames } from "../format.ts";
-import { sumDebtUsd } from "./figures.ts";
 import type { ProtectionPart } from "./protection.ts";
-import { isHarmless } from "./topics.ts";
+import { computeShortfall } from "./shortfall.ts";
+import { isDanger, isHarmless } from "./topics.ts";
 import type { Context, Verdict } from "./types.ts";
 
 /** Chances within three days from which the page warns. */
@@ -56,8 +56,8 @@ function judgeReading(loan: LoanState, { state, inPool }: Context): Verdict {
 }
 
 /** Only a loan that is lost at the reference price already has a nearer danger. */
-const isDueByVote = ({ votes, alarm }: LoanState): boolean =>
-  votes.some(({ after }) => after?.isDue) && (alarm?.atReference?.health ?? 1) >= 1;
+const isDueByVote = ({ votes, alarm, health }: LoanState): boolean =>
+  votes.some((effect) => isDanger(effect, health)) && (alarm?.atReference?.health ?? 1) >= 1;
 
 /** What keeps a loan with a small chance of liquidation from being called safe. */
 function findCaveat(loan: LoanState, chance: FallChance, known: readonly VoteState[]): string | null {
@@ -76,11 +76,10 @@ function findCaveat(loan: LoanState, chance: FallChance, known: readonly VoteSta
 }
 
 /** A feed that is too low can liquidate a loan as well. Null where the reference prices are unknown. */
-function pickWorseFigures(loan: LoanState, { atReference }: LoanAlarm): LoanAlarm["atReference"] {
-  const { health } = loan;
-  if (atReference === null || health === null) return null;
+function findWorstHealth({ health, alarm }: LoanState): number | null {
+  if (health === null || alarm?.atReference === null) return null;
 
-  return atReference.health < health ? atReference : { health, debtUsd: sumDebtUsd(loan) };
+  return Math.min(health, alarm?.atReference.health ?? Infinity);
 }
 
 const nameAssets = ({ assets }: LoanAlarm): string =>
@@ -92,9 +91,9 @@ function describeAlarm(loan: LoanState, alarm: LoanAlarm): string {
   const cause = isOfSupply
     ? `${nameAssets(alarm)} may not be backed`
     : `the pool's price of ${nameAssets(alarm)} is in doubt`;
-  const health = pickWorseFigures(loan, alarm)?.health;
+  const health = findWorstHealth(loan);
 
-  return `It ${health !== undefined && health < ADVISED_HEALTH ? "is" : "may be"} in danger: ${cause}.`;
+  return `It ${health !== null && health < ADVISED_HEALTH ? "is" : "may be"} in danger: ${cause}.`;
 }
 
 interface Findings {
@@ -113,13 +112,13 @@ export function adviseOn(read: LoanState, findings: Findings, { outdated, inPool
   if (outdated !== null) return `${outdated} Check the loan in the pool's own app.`;
   if (health === null) return "Check the loan in the pool's own app.";
 
-  const remedy = describeRemedy(loan, { health, debtUsd: sumDebtUsd(loan) });
+  const remedy = describeRemedy(loan, "with the amount");
   if (health < 1) return `Act at once: ${remedy}.`;
-  if (isDueByVote(loan)) return `Before that proposal is executed, ${describeRemedy(loan, null)}.`;
-  if (alarm !== undefined) return adviseOnAlarm(loan, alarm);
+  if (isDueByVote(loan)) return `Before that proposal is executed, ${describeRemedy(loan)}.`;
+  if (alarm !== undefined) return adviseOnAlarm(loan);
 
   const isRisky = verdict.tone === "Strict" || verdict.tone === "Elevated";
-  if (isProtected && protection.isDue) return `To avoid a sale by a keeper, ${describeRemedy(loan, null)}.`;
+  if (isProtected && protection.isDue) return `To avoid a sale by a keeper, ${describeRemedy(loan)}.`;
   if (isProtected && isRisky) return `A sudden fall can outrun the keeper. To be safer, ${remedy}.`;
   if (isProtected && actions?.offer?.isNeeded === true) return "Renew the terms, because they end soon.";
   if (isProtected && loan.chance === null)
@@ -134,7 +133,7 @@ export function adviseOn(read: LoanState, findings: Findings, { outdated, inPool
 
   return isRisky
     ? `${distrust}To be safer, ${remedy}.${alternative}`
-    : `${distrust}Watch the loan, and ${describeRemedy(loan, null)} if its health falls.${alternative}`;
+    : `${distrust}Watch the loan, and ${describeRemedy(loan)} if its health falls.${alternative}`;
 }
 
 /** A pause that leaves repaying open leaves a borrower the same remedies as a freeze. */
@@ -143,20 +142,21 @@ const takePauseForFreeze = (loan: LoanState): LoanState => ({
   assets: loan.assets.map((asset) => (asset.stopped === "paused" ? { ...asset, stopped: "frozen" } : asset)),
 });
 
-function adviseOnAlarm(loan: LoanState, alarm: LoanAlarm): string {
-  const figures = pickWorseFigures(loan, alarm);
-  const remedy = describeRemedy(loan, figures);
+function adviseOnAlarm(loan: LoanState): string {
+  const health = findWorstHealth(loan);
+  const remedy = describeRemedy(loan, "with the amount");
 
-  if (figures !== null && figures.health < 1)
+  if (health !== null && health < 1)
     return `It can be liquidated once the pool's price catches up. Only you can act: ${remedy}.`;
-  if (figures !== null && figures.health >= ADVISED_HEALTH)
+  if (health !== null && health >= ADVISED_HEALTH)
     return `Only you can act while this lasts: if the health falls, ${remedy}.`;
 
   return `Only you can act while this lasts: ${remedy}.`;
 }
 
-/** What the pool still lets the borrower do. With the loan's figures, it names an amount where the health is low. */
-function describeRemedy({ assets, alarm }: LoanState, figures: LoanAlarm["atReference"]): string {
+/** What the pool still lets the borrower do. It names an amount only where the health is known to be low. */
+function describeRemedy(loan: LoanState, detail?: "with the amount"): string {
+  const { assets, alarm } = loan;
   const isClosed = assets.some(
     ({ asset, collateralUsd, stopped }) =>
       collateralUsd > 0 &&
@@ -168,9 +168,11 @@ function describeRemedy({ assets, alarm }: LoanState, figures: LoanAlarm["atRefe
 
   const debts = assets.filter(({ debtUsd }) => debtUsd > 0);
   if (debts.every(({ stopped }) => stopped === "paused")) return `${add}, since repaying is paused`;
-  if (figures === null || figures.health >= ADVISED_HEALTH) return `repay or ${add}`;
 
-  const share = 1 - figures.health / ADVISED_HEALTH;
+  const health = detail === undefined ? null : findWorstHealth(loan);
+  if (health === null || health >= ADVISED_HEALTH) return `repay or ${add}`;
 
-  return `repay ${usd(Math.ceil(share * figures.debtUsd))} for a health of ${ADVISED_HEALTH.toFixed(2)}, or ${add}`;
+  const dollars = Number(computeShortfall(loan, "repay", ADVISED_HEALTH, () => 1));
+
+  return `repay ${usd(dollars)} for a health of ${ADVISED_HEALTH.toFixed(2)}, or ${add}`;
 }

@@ -1,7 +1,8 @@
 import type { Preview } from "../../committee/page/propose/types.ts";
-import { Copy, Status, WalletChoice, useSending } from "../sending.tsx";
-import { BallotError, connect, send } from "../wallet.ts";
-import type { Sending } from "../wallet.ts";
+import { Copy, Status, useSending } from "../sending.tsx";
+import { connect } from "../network.ts";
+import { BallotError, send } from "../transaction.ts";
+import type { Sending } from "../transaction.ts";
 
 interface Props {
   readonly creation: NonNullable<Preview["creation"]>;
@@ -46,7 +47,6 @@ export function Creation({ creation: { creates, to, data }, chainId, onCreated }
         </button>
       )}
       <Status news={news} />
-      <WalletChoice />
       <Copy transaction={transaction} chainId={chainId} />
     </div>
   );

@@ -3,7 +3,7 @@ import type { ProposalForm, Preview } from "../../committee/page/propose/types.t
 import { Badge, Notices } from "../decision.tsx";
 import { ask, wordsOf } from "../feeds.ts";
 import type { Shown } from "../feeds.ts";
-import { isAddress, utc } from "../format.ts";
+import { utc } from "../format.ts";
 import { ProposerText } from "../proposer-text.tsx";
 import { findScales } from "../vote-view/bars.ts";
 import { describeVote } from "../vote-view/describe.ts";
@@ -92,7 +92,7 @@ export function PreviewPanel({ form, onProposed, ...shown }: Props) {
           transaction={{ ...preview.transaction, value: "0x0" }}
           chainId={shown.state.chainId}
           account={account}
-          isSafe={isAddress(safe.trim())}
+          isSafe={safe.trim() !== ""}
           isOld={() => Date.now() - askedAt > OLD_PREVIEW_MS}
           onProposed={() => {
             onProposed();

@@ -1,8 +1,9 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Preview } from "../../committee/page/propose/types.ts";
-import { Copy, Status, WalletChoice, useSending } from "../sending.tsx";
-import { BallotError, connect, send, sentenceOf } from "../wallet.ts";
-import type { Sending, Transaction } from "../wallet.ts";
+import { Copy, Status, useSending } from "../sending.tsx";
+import { connect } from "../network.ts";
+import { BallotError, send, sentenceOf } from "../transaction.ts";
+import type { Sending, Transaction } from "../transaction.ts";
 import { connectWallet } from "../wallets.ts";
 
 interface Props {
@@ -70,7 +71,6 @@ export function Signing(props: Props) {
       <Status news={news} />
       {isProposed && <a href="#/">All votes</a>}
       {isSafe && <SafeFile {...props} />}
-      <WalletChoice />
       {!isProposed && <Copy transaction={transaction} chainId={chainId} />}
     </div>
   );

@@ -3,7 +3,7 @@ import type { VoteState } from "../../committee/page/types.ts";
 import { hasPassed, isCancellable } from "../count.ts";
 import { span, utc, votes } from "../format.ts";
 import type { OwnVote } from "../own-vote.ts";
-import type { Transaction } from "../wallet.ts";
+import type { Transaction } from "../transaction.ts";
 import { told } from "./names.ts";
 
 /** What the connected account has done in a vote, or can do. */

@@ -1,7 +1,7 @@
-import { isAddress } from "ethers";
 import { z } from "zod";
 import { lowerHex } from "./hex.ts";
 import type { JsonFile } from "./json-file.ts";
+import { MISTYPED, isMistyped } from "./typed-address.ts";
 
 const digits = (bytes: number, what: string) => {
   const error = `must be ${what}, 0x and ${bytes * 2} hexadecimal digits`;
@@ -11,14 +11,8 @@ const digits = (bytes: number, what: string) => {
 /** Hexadecimal digits of a fixed length, in lower case afterwards. */
 export const hex = (bytes: number, what: string) => digits(bytes, what).transform(lowerHex);
 
-/** Letters of both cases carry a checksum (EIP-55): one that does not fit betrays a wrong digit. */
-const isMistyped = (text: string): boolean =>
-  /^0x[0-9a-f]{40}$/i.test(text) && !isAddress(`0x${text.slice(2)}`);
-
 export const address = digits(20, "an address")
-  .refine((text) => !isMistyped(text), {
-    error: "has a wrong digit: its letter case does not fit (EIP-55), so copy the address again",
-  })
+  .refine((text) => !isMistyped(text), { error: MISTYPED })
   .transform(lowerHex);
 
 export const integer = (min: number, max: number, unit: string) => {

@@ -63,7 +63,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, input:
   else if (route === "POST /dev/action")
     sendJson(response, 200, await input.controls.act(await json(request)));
   else if (route === "POST /dev/wallet") sendJson(response, 200, await askWallet(await json(request), input));
-  else if (route === "GET /") await sendIndex(response, input.pageUrl);
+  else if (route === "GET /") await sendIndex(response, input);
   else if (file === undefined) passOn(request, response, input.pageUrl, await input.readTime?.());
   else {
     response.setHeader("content-type", path.endsWith(".css") ? "text/css" : "text/javascript");
@@ -76,9 +76,14 @@ function sendJson(response: ServerResponse, code: number, body: object): void {
   response.end(JSON.stringify(body));
 }
 
-async function sendIndex(response: ServerResponse, pageUrl: string): Promise<void> {
+async function sendIndex(
+  response: ServerResponse,
+  { pageUrl, rpcUrl }: Pick<ServerInput, "pageUrl" | "rpcUrl">,
+): Promise<void> {
   const page = await fetch(pageUrl);
-  const html = (await page.text()).replace("<script", `${PANEL_TAGS}<script`);
+  const html = (await page.text())
+    .replace("<html", `<html data-rpc-url="${rpcUrl}"`)
+    .replace("<script", `${PANEL_TAGS}<script`);
 
   for (const name of ["content-type", "content-security-policy"])
     response.setHeader(name, page.headers.get(name) ?? "");

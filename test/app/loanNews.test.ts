@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { listAmounts } from "../../app/loan/remedy-preview.ts";
 import type { LoansView } from "../../app/loan/types.ts";
 import { describeLoans } from "../../app/loan/view.ts";
 import type { BorrowerState, FallChance } from "../../committee/page/borrower/types.ts";
@@ -20,6 +21,49 @@ describe("What a borrower is told", () => {
     const { sale } = describeAnswer({ ...sold, pools: [{ ...pool, loans: [], history }] }).emptyPools[0]!;
     expect(sale!.sentence).to.contain("A liquidator took 6.9");
     expect(sale!.when).to.match(/^1.h ago, after 1.sale$/);
+  });
+
+  it("has the total that keepers have sold, and what a liquidation has cost", () => {
+    const sold = aSoldBorrower();
+    const pool = sold.pools[0]!;
+    const sale = pool.history!.events[0]!;
+    const events = [{ ...sale, kind: "liquidation", feeBps: null, feeUsd: 640 } as const, sale, sale, sale];
+    const history = { ...pool.history!, events, repayments: 3, liquidations: 1, feesUsd: 849 };
+
+    const { total, detail } = describeAnswer({ ...sold, pools: [{ ...pool, history }] }).loans[0]!.sale!;
+
+    expect(total).to.match(/^In 3.sales, keepers have sold 20.7.WETH, for USD.849 in fees/);
+    expect(detail).to.match(/bonus cost USD.640/);
+  });
+
+  it("names the form's own amount, if the loan is due at the pool's price and worse at the market's", () => {
+    const sold = aSoldBorrower();
+    const pool = sold.pools[0]!;
+    const { alarm, ...loan } = pool.loans![0]!;
+    const due = {
+      ...loan,
+      health: 0.95,
+      alarm: { ...alarm!, atReference: { health: 0.76, debtUsd: 10_000 } },
+    };
+
+    const { advice, remedies, holdings } = describeAnswer({ ...sold, pools: [{ ...pool, loans: [due] }] })
+      .loans[0]!;
+
+    expect(advice).to.match(/^Act at once: repay USD.3,092 for a health of 1.10/);
+    expect(listAmounts(due, remedies.offered[0]!, remedies.targetHealth)[0]!.units).to.equal(3_092_000_000n);
+    expect(holdings.map(({ isInDoubt }) => isInDoubt)).to.deep.equal([true, false]);
+  });
+
+  it("calls a proposal a danger to a loan that is due anyway only if it lowers the health", () => {
+    const listWarnings = (health: number) => {
+      const votes = [{ marketId: aVote("harmless").marketId, after: { isDue: true, health } }];
+      const { warnings } = describeAnswer(aBorrower([aSafeLoan({ health: 0.95, votes })])).loans[0]!;
+
+      return warnings.filter(({ href }) => href !== undefined).map(({ kind }) => kind);
+    };
+
+    expect(listWarnings(0.95)).to.deep.equal([]);
+    expect(listWarnings(0.9)).to.deep.equal(["problem"]);
   });
 
   it("has no warning of a proposal that leaves the health alone and lacks only its events", () => {

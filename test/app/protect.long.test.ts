@@ -8,8 +8,8 @@ import { isRefusal, mayBeRefusal } from "../../app/refusal.ts";
 import { planOne, planProtection } from "../../app/loan/safe-batch.ts";
 import type { Batch } from "../../app/loan/safe-batch.ts";
 import { writeSafeFile } from "../../app/loan/safe-file.ts";
-import { sentenceOf } from "../../app/wallet.ts";
-import type { Sending, Transaction } from "../../app/wallet.ts";
+import { sentenceOf } from "../../app/transaction.ts";
+import type { Sending, Transaction } from "../../app/transaction.ts";
 import { readPoolView } from "../committee/page/aLoanView.ts";
 import { deployKept } from "../committee/jobs/deleverager/aKeeper.ts";
 import type { Kept } from "../committee/jobs/deleverager/aKeeper.ts";
@@ -71,7 +71,7 @@ describe("Changing a protection, on the real Aave", function () {
         ? [kept.borrower.address]
         : ((await own(method, params[0])) ?? askChain(method, ...params));
 
-    return { chainId: 31_337, wallet: { request }, onSent: () => undefined };
+    return { chainId: 31_337, wallet: { request }, onState: () => undefined };
   }
   const tryProtecting = async (sending: Sending): Promise<string> =>
     protect(locate(kept.borrower.address), await chooseOffered(), sending).then(() => "done", sentenceOf);

@@ -9,8 +9,8 @@ import { planPayment, sendPayment } from "../../app/loan/send-remedy.ts";
 import type { Payment } from "../../app/loan/send-remedy.ts";
 import type { RemediesView, RemedyKind } from "../../app/loan/types.ts";
 import { describeLoans } from "../../app/loan/view.ts";
-import { sentenceOf } from "../../app/wallet.ts";
-import type { Transaction } from "../../app/wallet.ts";
+import { sentenceOf } from "../../app/transaction.ts";
+import type { Transaction } from "../../app/transaction.ts";
 import type { LoanState } from "../../committee/page/borrower/types.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import { deployKept } from "../committee/jobs/deleverager/aKeeper.ts";
@@ -22,12 +22,14 @@ import { aState } from "./aState.ts";
 
 describe("A typed amount", () => {
   it("keeps every digit, and is refused where it could be misread", () => {
-    for (const typed of ["0", "100", "0.000001", "123456789012345678.9"])
+    for (const typed of ["0", "100", "0.000001", "1.2340", "123456789012345678.9"])
       expect(formatAmount(parseAmount(typed, 6)!, 6)).to.equal(typed);
     expect(formatAmount(100n, 0)).to.equal("100");
 
-    for (const typed of ["", ".", "1,500", "-1", "1e3", "0x10", "0.0000001"])
+    for (const typed of ["", ".", "1,5", "1 000", "-1", "1e3", "0x10", "0.0000001"])
       expect(parseAmount(typed, 6), typed).to.equal(null);
+    expect(parseAmount("1,500", 0)).to.equal(1_500n);
+    expect(() => parseAmount("25.000", 6)).to.throw("can be read in two ways");
   });
 });
 
@@ -101,7 +103,7 @@ describe("Repaying and adding collateral, on the real Aave", function () {
     const end = await sendPayment(payment, {
       chainId: 31_337,
       wallet: { request },
-      onSent: () => undefined,
+      onState: () => undefined,
     }).then(() => "done", sentenceOf);
 
     return { sent, end };

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import type { Page } from "playwright-core";
-import { BORROWER, aSoldBorrower } from "./aBorrower.ts";
+import { BORROWER, aBorrower, aSoldBorrower } from "./aBorrower.ts";
 import { aState } from "./aState.ts";
-import { expectUsable, says, stateOf, visit } from "./browser.ts";
+import { expectUsable, says, stateOf, textOf, visit } from "./browser.ts";
 
 /** The borrower's wallet. It is on Polygon, and stays there although it agrees to a switch. */
 async function connectStubborn(page: Page): Promise<void> {
@@ -17,22 +17,40 @@ async function connectStubborn(page: Page): Promise<void> {
   );
 }
 
+/** The borrower's wallet with a full allowance. Its payment is mined once `window.isMined` is set. */
+const connectPayer = (answers: "never" | "an error" | "a hash") => async (page: Page) => {
+  await page.addInitScript(`
+    const word = (value) => "0x" + BigInt(value).toString(16).padStart(64, "0");
+    const answers = { never: () => new Promise(() => {}), "an error": () => Promise.reject({ code: -32603 }), "a hash": () => word(1) };
+    const replies = {
+      eth_chainId: () => "0x7a69",
+      eth_accounts: () => ["${BORROWER}"],
+      eth_requestAccounts: () => ["${BORROWER}"],
+      eth_call: () => word(window.isMined ? 3e9 : 5e9),
+      eth_getBlockByNumber: () => ({ number: "0x0", timestamp: "0x0" }),
+      eth_sendTransaction: () => (window.asked++, answers["${answers}"]()),
+    };
+    window.asked = 0;
+    window.ethereum = { request: async ({ method }) => (await replies[method]?.()) ?? null };
+  `);
+};
+
 describe("A loan in danger", () => {
   const exits: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     "its form is closed": (page) => page.getByRole("button", { name: "Close" }).click(),
     "the page is reloaded": (page) => page.reload(),
     "its tab is left": async (page) => {
       await page.getByRole("link", { name: "Votes" }).click();
-      await says(page, "A payment was interrupted");
+      await page.locator(".attempt").waitFor();
       await page.goBack();
     },
   };
 
   for (const [how, leave] of Object.entries(exits)) {
-    it(`says that a waiting payment is interrupted when ${how}, and offers no second one until that is answered`, () => {
+    it(`keeps a payment open when ${how}, and offers no second one until the wallet is checked`, () => {
       const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(aSoldBorrower()) };
 
-      return visit({ path: "loan", routes, prepare: connectStubborn }, async (page) => {
+      return visit({ path: "loan", routes, prepare: connectPayer("never") }, async (page) => {
         const payment = page.getByRole("button", { name: "Repay 1,701 USDC" });
         const answer = page.getByRole("button", { name: "I have checked my wallet" });
         const openForm = (): Promise<void> =>
@@ -40,15 +58,14 @@ describe("A loan in danger", () => {
         await openForm();
         await payment.waitFor();
 
-        await page.evaluate("void (window.ethereum.request = () => new Promise(() => {}))");
         await payment.click();
         await says(page, "Keep this form open");
+        await page.waitForFunction("window.asked === 1");
         expect([await payment.count(), await answer.count()]).to.deep.equal([0, 0]);
 
         await leave(page);
-        await says(page, "an approval alone pays nothing");
         await openForm();
-        await says(page, "Answer the notice");
+        await says(page, "Another transaction is still open.");
         expect(await payment.count()).to.equal(0);
 
         await answer.click();
@@ -56,6 +73,44 @@ describe("A loan in danger", () => {
       });
     });
   }
+
+  async function repay(page: Page): Promise<void> {
+    await page.getByRole("button", { name: "Repay", exact: true }).click();
+    await page.getByRole("button", { name: "Repay 1,701 USDC" }).click();
+  }
+
+  it("looks at the chain if the wallet fails after it has sent a payment, and offers no second one", () => {
+    const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(aSoldBorrower()) };
+
+    return visit({ path: "loan", routes, prepare: connectPayer("an error") }, async (page) => {
+      await repay(page);
+      await says(page, "It is not known whether this was sent");
+      expect(await textOf(page)).not.to.contain("Nothing was sent");
+      expect(await page.getByRole("button", { name: "Repay 1,701 USDC" }).count()).to.equal(0);
+      await expectUsable(page);
+
+      await page.evaluate("window.isMined = true");
+      await says(page, "You repaid 1,701 USDC.");
+      expect(await page.evaluate("window.asked")).to.equal(1);
+    });
+  });
+
+  it("confirms a payment that the node has seen before the wallet", () => {
+    let answer = aSoldBorrower();
+    const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(answer) };
+
+    return visit({ path: "loan", routes, prepare: connectPayer("a hash") }, async (page) => {
+      await repay(page);
+      await says(page, "Sent. Waiting for the chain.");
+
+      answer = aBorrower([]);
+      await says(page, "This address owes nothing");
+      await page.evaluate("window.isMined = true");
+
+      await says(page, "You repaid 1,701 USDC.");
+      expect(await page.locator(".trouble").count()).to.equal(0);
+    });
+  });
 
   it("leads with the latest sale, and offers the repayment that the reference price calls for", () => {
     let answer = aSoldBorrower();

@@ -11,6 +11,8 @@ import { BEGUN, WETH_MARKET } from "./sixProposals.ts";
 interface Manners {
   readonly name?: string;
   readonly chainId?: number;
+  /** It must be told of the vote's chain before it can switch. */
+  readonly isNetworkUnknown?: boolean;
   readonly votes?: number;
   /** Null where the governor does not answer. */
   readonly hasVoted?: boolean | null;
@@ -21,6 +23,8 @@ interface Manners {
   /** What becomes of the transaction. */
   readonly sends?: "mined" | "reverted" | "refused" | "never" | "under another hash" | "lost";
 }
+
+const MISTYPED = "0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BD";
 
 const word = (value: bigint) => `0x${value.toString(16).padStart(64, "0")}`;
 
@@ -34,15 +38,20 @@ const wallet = (manners: Manners) => async (page: Page) => {
     [SELECTORS["state(uint256)"]]: word(3n),
   };
   await page.addInitScript(
-    ({ name, chainId, sends, answers, hasVoted, isConnected, events }) => {
+    ({ name, chainId, sends, answers, hasVoted, isConnected, events, isNetworkUnknown }) => {
       let chain = chainId;
+      let isUnknown = isNetworkUnknown;
       const mined = sends === "mined" ? "0x1" : "0x0";
       const replies: Record<string, (params: readonly unknown[]) => unknown> = {
         eth_accounts: () => (isConnected ? ["0x00000000000000000000000000000000000000a1"] : []),
         eth_getLogs: () => events?.map((data) => ({ data })) ?? Promise.reject(new Error("Range too wide.")),
         eth_requestAccounts: () => ["0x00000000000000000000000000000000000000a1"],
         eth_chainId: () => `0x${chain.toString(16)}`,
+        wallet_addEthereumChain: ([added]) => {
+          isUnknown = (added as { rpcUrls: readonly string[] }).rpcUrls.length === 0;
+        },
         wallet_switchEthereumChain: ([to]) => {
+          if (isUnknown) throw Object.assign(new Error("Unrecognized chain."), { code: 4902 });
           chain = Number((to as { chainId: string }).chainId);
           return null;
         },
@@ -76,6 +85,7 @@ const wallet = (manners: Manners) => async (page: Page) => {
       answers,
       isConnected: manners.isConnected,
       events: manners.events,
+      isNetworkUnknown: manners.isNetworkUnknown,
       hasVoted: HAS_VOTED[0],
     },
   );
@@ -190,7 +200,7 @@ describe("Voting with a wallet", () => {
       }));
   }
 
-  it("says where to look when the wallet does not answer", () => {
+  it("says where to look when the wallet does not answer, and asks it no second time until that is checked", () => {
     const prepare = async (page: Page) => {
       await page.clock.install();
       await wallet({ sends: "never" })(page);
@@ -200,6 +210,11 @@ describe("Voting with a wallet", () => {
       await says(page, "Confirm in your wallet.");
       await page.clock.runFor(8_000);
       await says(page, "Your wallet has not answered. Look for its window.");
+      expect(await page.getByRole("button", { name: "Vote against" }).isEnabled()).to.equal(false);
+
+      await page.getByRole("button", { name: "I have checked my wallet" }).click();
+      await against(page);
+      await says(page, "Confirm in your wallet.");
     });
   });
 
@@ -231,13 +246,60 @@ describe("Voting with a wallet", () => {
       await says(page, "Counted: 25,000 votes against.");
     }));
 
-  it("lets people choose between two wallets", () => {
+  it("offers to add a network that the wallet does not know", () => {
+    const routes = stateOf(aState({ chainId: 8_453 }));
+
+    return visit({ path, routes, prepare: wallet({ chainId: 1, isNetworkUnknown: true }) }, async (page) => {
+      await against(page);
+      await page.getByRole("button", { name: "Switch" }).click();
+
+      await says(page, "Your wallet is on Base. You can vote.");
+    });
+  });
+
+  it("says what to do if the wallet cannot connect because another request is open", () => {
+    const prepare = async (page: Page) => {
+      await page.addInitScript(`window.ethereum = { request: () => Promise.reject({ code: -32002 }) }`);
+    };
+
+    return visit({ path, prepare }, async (page) => {
+      await page.getByRole("button", { name: "Connect wallet" }).click();
+
+      await says(page, "Another request is open in your wallet. Answer it there");
+    });
+  });
+
+  it("delegates to no address whose checksum fails", () => {
+    const routes = stateOf(aState({ votes: [{ ...vote, token: `0x${"70".repeat(20)}` }] }));
+
+    return visit({ path, routes, prepare: wallet({}) }, async (page) => {
+      const button = page.getByRole("button", { name: "Delegate", exact: true });
+      await page.getByText("Delegate your votes").click();
+
+      await page.getByLabel("Delegate's address").fill(MISTYPED);
+      await says(page, "The delegate has a wrong digit");
+      expect(await button.isEnabled()).to.equal(false);
+
+      await page.getByLabel("Delegate's address").fill(MISTYPED.replace(/D$/, "C"));
+      await page.getByText("Copy the transaction,").nth(1).waitFor();
+      expect(await button.isEnabled()).to.equal(true);
+    });
+  });
+
+  it("looks up no loan by an address whose checksum fails", () =>
+    visit({ path: `loan/${MISTYPED}` }, (page) => says(page, "The borrower has a wrong digit")));
+
+  it("lets people choose between two wallets on any tab, and remembers that", () => {
     const prepare = async (page: Page) => {
       await wallet({ name: "One", votes: 0 })(page);
       await wallet({ name: "Two" })(page);
     };
     return visit({ path, prepare }, async (page) => {
-      await page.getByLabel("With").selectOption("Two");
+      await page.getByRole("link", { name: "My loan" }).click();
+      await page.getByLabel("Wallet").selectOption("Two");
+      await page.goBack();
+      await page.reload();
+
       await against(page);
       await says(page, "Counted: 25,000 votes against.");
     });

@@ -17,7 +17,7 @@ import { decodeVote } from "../../committee/page/vote.ts";
 import { viewSymbol } from "../../committee/pool/symbols.ts";
 import { readEvent } from "../../committee/proposals/chain/governor-events.ts";
 import { GOVERNORS } from "../../committee/proposals/chain/governors/table.ts";
-import { titleOf } from "../../committee/proposals/chain/snapshot.ts";
+import { titleOf } from "../../committee/lib/description.ts";
 import { decodeArguments } from "../../committee/proposals/decode/arguments.ts";
 import { fragmentOf } from "../../committee/proposals/decode/calls.ts";
 import { isCarrier, knownFunctions } from "../../committee/proposals/decode/functions.ts";

@@ -1,6 +1,8 @@
+import { ZeroAddress, toQuantity } from "ethers";
 import type { PinnedRpc } from "../../chain/rpc.ts";
+import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { readView, readViews } from "../../chain/views.ts";
+import { answerIn, readView, readViews } from "../../chain/views.ts";
 import { decodeConfiguration, poolAbi, priceOracleAbi, providerAbi } from "../../pool/aave/abi.ts";
 import { askOracle } from "../../pool/oracle-views.ts";
 import type { Priced } from "../../pool/reader.ts";
@@ -15,6 +17,8 @@ const MOST_KEEPERS = 3;
 /** Reads what keepers and liquidators did to an address's loan in an Aave pool. It rejects where that cannot be read. */
 export function createLoanHistoryReader(pool: Hex, journal: Journal) {
   const name = createNamer();
+  /** A journal keeps its entries, so each is valued once. */
+  const bonuses = new WeakMap<Entry, Promise<number | null>>();
 
   return async (user: Hex, moment: Moment): Promise<History> => {
     const { at } = moment;
@@ -22,16 +26,22 @@ export function createLoanHistoryReader(pool: Hex, journal: Journal) {
     const own = entries.filter(({ borrower }) => borrower === user);
 
     const assets = [...new Set(own.flatMap(({ collateral, debt }) => [collateral, debt]))];
-    const tokens = await name(await readTokens(pool, assets, at), at);
+    const { oracle, priced } = await readTokens(pool, assets, at);
+    const tokens = await name(priced, at);
     const all = own.map((entry) => describeEntry(entry, tokens));
 
     const [since, events] = await Promise.all([
       journal.readTime(from, at),
       Promise.all(
-        all.slice(0, MOST_EVENTS).map(async (event) => ({
-          ...event,
-          time: await journal.readTime(event.block, at),
-        })),
+        own.slice(0, MOST_EVENTS).map(async (entry) => {
+          const event = describeEntry(entry, tokens);
+          if (entry.deleveraged === null && !bonuses.has(entry))
+            bonuses.set(entry, readBonus(entry, event, oracle, at));
+
+          const feeUsd = (await bonuses.get(entry)) ?? event.feeUsd;
+
+          return { ...event, feeUsd, time: await journal.readTime(event.block, at) };
+        }),
       ),
     ]);
 
@@ -48,8 +58,38 @@ export function createLoanHistoryReader(pool: Hex, journal: Journal) {
   };
 }
 
-async function readTokens(pool: Hex, assets: readonly Hex[], at: PinnedRpc): Promise<Priced[]> {
-  if (assets.length === 0) return [];
+/** What a liquidator took beyond what it repaid, in USD. Null where the endpoint no longer has that block's prices. */
+async function readBonus(
+  { block, collateral, debt }: Entry,
+  { taken, repaid }: Pick<PastEvent, "taken" | "repaid">,
+  oracle: Hex,
+  { reader, signal }: PinnedRpc,
+): Promise<number | null> {
+  const readUsd = async (asset: Hex, { amount }: Amount): Promise<number> => {
+    const view = priceOracleAbi.at(oracle).getAssetPrice(asset);
+    const answer = await reader.send(
+      "eth_call",
+      [{ to: oracle, data: view.data }, toQuantity(block)],
+      signal,
+    );
+
+    return (amount * Number(answerIn(view, answer))) / 1e8;
+  };
+
+  const [takenUsd, repaidUsd] = await Promise.all([readUsd(collateral, taken), readUsd(debt, repaid)]).catch(
+    () => [0, 0] as const,
+  );
+
+  // A price may have moved again later in that block.
+  return takenUsd > repaidUsd ? takenUsd - repaidUsd : null;
+}
+
+async function readTokens(
+  pool: Hex,
+  assets: readonly Hex[],
+  at: PinnedRpc,
+): Promise<{ readonly oracle: Hex; readonly priced: Priced[] }> {
+  if (assets.length === 0) return { oracle: lowerHex(ZeroAddress), priced: [] };
 
   const ask = poolAbi.at(pool);
   const provider = await readView(ask.ADDRESSES_PROVIDER(), at);
@@ -58,13 +98,15 @@ async function readTokens(pool: Hex, assets: readonly Hex[], at: PinnedRpc): Pro
     at,
   );
 
-  return Promise.all(
+  const priced = await Promise.all(
     assets.map(async (asset, i) => ({
       asset,
       unit: 10n ** decodeConfiguration(configurations[i] as bigint).decimals,
       price: (await askOracle(priceOracleAbi.at(oracle).getAssetPrice(asset), at)) ?? 0n,
     })),
   );
+
+  return { oracle, priced };
 }
 
 function describeEntry(entry: Entry, tokens: readonly Priced[]): Omit<PastEvent, "time"> {

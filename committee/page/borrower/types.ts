@@ -184,7 +184,7 @@ export interface History {
   readonly feesUsd: number | null;
 }
 
-/** A liquidation tells neither its fee nor the health: they are null there. */
+/** A liquidation tells neither `feeBps` nor the health: they are null there. */
 export interface PastEvent {
   readonly kind: "repayment" | "liquidation";
   readonly time: number;
@@ -193,7 +193,7 @@ export interface PastEvent {
   readonly repaid: Amount;
   readonly taken: Amount;
   readonly feeBps: number | null;
-  /** At today's price of the debt; null too where it has none. */
+  /** A keeper's fee at today's price of the debt, or a liquidator's bonus at the prices of its block. Null without those. */
   readonly feeUsd: number | null;
   readonly healthBefore: number | null;
   readonly healthAfter: number | null;

@@ -12,7 +12,7 @@ import { listCarriedObstacles, listObstacles } from "../../proposals/chain/obsta
 import { readPayload, withinLimits } from "../../proposals/chain/payload.ts";
 import type { Tools } from "../../proposals/chain/payload.ts";
 import { listAppointees, warnOfReplacedTargets } from "../../proposals/chain/replaced.ts";
-import { titleOf } from "../../proposals/chain/snapshot.ts";
+import { titleOf } from "../../lib/description.ts";
 import { ETHER } from "../../proposals/effects/called.ts";
 import { accountOf } from "../../proposals/effects/list.ts";
 import { provePast } from "../../proposals/chain/past.ts";

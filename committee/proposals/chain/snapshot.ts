@@ -2,6 +2,7 @@ import { id as hashOfText } from "ethers";
 import { votesAbi } from "../../lib/abi.ts";
 import { tokenAbi } from "../../lib/token.ts";
 import type { View } from "../../lib/calls.ts";
+import { titleOf } from "../../lib/description.ts";
 import { merkleLeaf } from "../../lib/merkle.ts";
 import { readOptionalView } from "../../chain/views.ts";
 import { GovernanceError, daoFor } from "./dao.ts";
@@ -118,18 +119,6 @@ export function sealSnapshot(facts: Facts, calls: CallFacts) {
     /** Whether what a proposal does, or who stands behind it, could not be read: such a score fixes no class. */
     degraded: facts.degraded || calls.degraded,
   };
-}
-
-/** The title of the front matter or of a text in JSON (Venus), or the first line that has words, as governors' pages show it. */
-export function titleOf(text: string): string {
-  // The patterns below take long on a long line of spaces.
-  const description = text.slice(0, 4_000);
-  const [head = "", matter = ""] = /^\s*---\r?\n(.*?)\n---\s*/s.exec(description) ?? [];
-  const inJson = /^\s*\{.*?"title":\s*"((?:[^"\\]|\\.)*)"/s.exec(description)?.[1];
-  const title = inJson?.replaceAll(/\\(["\\/])/g, "$1") ?? /^title:\s*["']?(.*?)["']?\s*$/m.exec(matter)?.[1];
-  // Some proposers type a line break as a backslash and an n.
-  const body = description.slice(head.length).replaceAll(/(\\r)?\\n/g, "\n");
-  return title ?? (body.trim().split("\n", 1)[0] ?? "").replace(/^#+\s*/, "").trim();
 }
 
 async function readTiming(

@@ -8,7 +8,7 @@ import { explain } from "../../../committee/commands/explain.ts";
 import type { CallChain } from "../../../app/check/chain.ts";
 import { checkShown } from "../../../app/check/steps.ts";
 import { castVote } from "../../../app/wallet.ts";
-import type { Provider } from "../../../app/wallet.ts";
+import type { Provider } from "../../../app/transaction.ts";
 import type { CheckState } from "../../../committee/page/check-types.ts";
 import type { HistoryState, PageState, VoteState } from "../../../committee/page/types.ts";
 import { beginNextHour, eventually } from "../../fixtures/committee/aCommittee.ts";
@@ -270,7 +270,13 @@ describe("The page of a node on the real contracts", function () {
           : provider.request({ method, params: [...(params ?? [])] }),
     };
     const proposal = await voteNow();
-    const input = { proposal, chainId: 31_337, support: "against", wallet, onSent: () => undefined } as const;
+    const input = {
+      proposal,
+      chainId: 31_337,
+      support: "against",
+      wallet,
+      onState: () => undefined,
+    } as const;
     expect(formatEther((await castVote(input))!)).to.equal("300000.0");
     expect(formatEther((await voteNow()).tally.against)).to.equal("300000.0");
     const again = await castVote(input).catch((error: unknown) => error);

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { AbiCoder, MaxUint256, ZeroHash, concat, parseEther, solidityPacked } from "ethers";
 import type { GovernorConfig } from "../../../../committee/config.ts";
 import { classOf, scoreProposal } from "../../../../committee/proposals/score.ts";
-import { titleOf } from "../../../../committee/proposals/chain/snapshot.ts";
+import { titleOf } from "../../../../committee/lib/description.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { wordsOf } from "../../../../committee/page/words.ts";

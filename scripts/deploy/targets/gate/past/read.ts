@@ -6,7 +6,7 @@ import { readEvent } from "../../../../../committee/proposals/chain/governor-eve
 import type { GovernorEvent } from "../../../../../committee/proposals/chain/governors/events.ts";
 import { historyOf } from "../../../../../committee/proposals/chain/governor-log.ts";
 import { provePast } from "../../../../../committee/proposals/chain/past.ts";
-import { titleOf } from "../../../../../committee/proposals/chain/snapshot.ts";
+import { titleOf } from "../../../../../committee/lib/description.ts";
 import { startProgress } from "../../../../command-line/terminal.ts";
 import { SIGNAL, nullIfUnread, readDaoAt } from "../dao/reader.ts";
 import { readQuorumBase, readVoteDecimals } from "../../../../../committee/proposals/chain/quorums.ts";

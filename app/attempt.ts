@@ -1,0 +1,142 @@
+// What the page is sending. There is one attempt at a time, on all tabs, and it outlasts the form that began it.
+import { useEffect, useState } from "preact/hooks";
+import { WrongChain } from "./network.ts";
+import { recall, remember } from "./storage.ts";
+import { sentenceOf } from "./transaction.ts";
+import type { Sending, TransactionState } from "./transaction.ts";
+import { readAccount } from "./wallets.ts";
+
+/** Set while a transaction may still be mined, so that a reload or another window knows of it. */
+const STORAGE_KEY = "breakwater.transaction";
+/** After so long a wallet's window waits unseen, or a device is not plugged in. */
+const SILENT_MS = 8_000;
+/** After so long a transaction may be waiting for people, or may have been dropped. */
+const SLOW_MS = 60_000;
+
+/** Resolves with the sentence that tells of its success. */
+export type Action = (sending: Sending) => Promise<string>;
+
+/** The place on the page at which an attempt has begun. */
+export interface Origin {
+  isShown: boolean;
+  readonly closesOnSuccess: boolean;
+}
+
+export interface Attempt {
+  /** Null for one of another window, or from before a reload. */
+  readonly origin: Origin | null;
+  readonly text: string;
+  /** Nothing else is sent while an attempt is `running` or `stalled`. Only its owner can end a stalled one early. */
+  readonly phase: "running" | "stalled" | "over";
+  readonly isOnWrongChain?: boolean;
+  /** It stays on the page when its form closes. */
+  readonly isLasting?: boolean;
+}
+
+const FOREIGN: Attempt = {
+  origin: null,
+  phase: "stalled",
+  text: "A transaction was begun before this page was loaded, or in another window. It may still go through.",
+};
+
+const listeners = new Set<() => void>();
+let attempt: Attempt | null = recall(STORAGE_KEY) === null ? null : FOREIGN;
+let running: AbortController | null = null;
+
+function publish(next: Attempt | null): void {
+  attempt = next && { ...next };
+  for (const listener of listeners) listener();
+}
+
+addEventListener("storage", ({ key, newValue }) => {
+  if (key === STORAGE_KEY && running === null) publish(newValue === null ? null : FOREIGN);
+});
+
+export const isOpen = (one: Attempt | null): boolean => one !== null && one.phase !== "over";
+
+/** Stops following the attempt, on its owner's word. */
+export function dismiss(): void {
+  running?.abort();
+  running = null;
+  if (isOpen(attempt)) remember(STORAGE_KEY, null);
+  publish(null);
+}
+
+/** Does nothing while another attempt is open. */
+export async function begin(
+  origin: Origin,
+  place: Pick<Sending, "wallet" | "chainId">,
+  action: Action,
+): Promise<void> {
+  if (isOpen(attempt)) return;
+
+  const { signal } = (running = new AbortController());
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const say = (text: string, phase: Attempt["phase"], more: Partial<Attempt> = {}): void => {
+    clearTimeout(timer);
+    if (!signal.aborted) publish({ origin, text, phase, ...more });
+  };
+  const wait = (text: string, ms: number, later: string): void => {
+    say(text, "running");
+    timer = setTimeout(say, ms, later, "stalled");
+  };
+  const awaitWallet = (): void => {
+    wait("Confirm in your wallet.", SILENT_MS, "Your wallet has not answered. Look for its window.");
+  };
+  const onState = (state: TransactionState, words = ""): void => {
+    if (signal.aborted) return;
+
+    remember(STORAGE_KEY, ["asked", "sent", "unknown"].includes(state) ? state : null);
+    if (state === "asked") awaitWallet();
+    if (state === "sent")
+      wait(
+        "Sent. Waiting for the chain.",
+        SLOW_MS,
+        "Not on the chain yet. A Safe waits for its other signers.",
+      );
+    if (state === "unknown")
+      say(
+        `It is not known whether this was sent, so the page watches the chain. Your wallet says: ${words}`,
+        "stalled",
+      );
+  };
+
+  awaitWallet();
+  try {
+    say(await action({ ...place, onState, signal, isClosed: () => !origin.isShown }), "over", {
+      isLasting: origin.closesOnSuccess,
+    });
+  } catch (error) {
+    say(sentenceOf(error), "over", { isOnWrongChain: error instanceof WrongChain });
+  }
+
+  if (!signal.aborted) {
+    running = null;
+    remember(STORAGE_KEY, null);
+  }
+  // The action may have connected the wallet.
+  readAccount();
+}
+
+export function useAttempt(): Attempt | null {
+  const [shown, setShown] = useState(attempt);
+
+  useEffect(() => {
+    const update = (): void => {
+      setShown(attempt);
+    };
+
+    update();
+    listeners.add(update);
+    return () => void listeners.delete(update);
+  }, []);
+
+  return shown;
+}
+
+/** The origin has left the screen. What it has told goes with it, unless that is lasting. */
+export function leave(origin: Origin): void {
+  origin.isShown = false;
+  if (attempt?.origin === origin) publish(isOpen(attempt) || attempt.isLasting === true ? attempt : null);
+}
