@@ -59,7 +59,9 @@ describe("Node configuration", () => {
     const keys = keysOf(z.toJSONSchema(configSchema, { io: "input", unrepresentable: "any" }));
     const documented = new Set(Array.from(MANUAL.matchAll(/^\| `([^`]+)` +\|/gm), (row) => row[1]));
     expect(keys).to.include.members(["chain.rpcUrls", "transport.peers.publicKey", "timing.stageMs"]);
-    expect(keys.filter((key) => !documented.has(key))).to.deep.equal([]);
+    // The keys of a rule stand once, with the parameters.
+    const own = keys.map((key) => key.replace(/^(tripwires\.own)\..*/, "$1"));
+    expect(own.filter((key) => !documented.has(key))).to.deep.equal([]);
   });
 
   const faults: readonly [string, Record<string, unknown>, string][] = [

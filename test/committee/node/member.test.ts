@@ -50,7 +50,7 @@ describe("What a member's node has shown since its release", function () {
     const released =
       "name member uptimeMs rssBytes model signer configHash config configDigest peers head lastRound keeping " +
       "gasAccounts hooks proposals tripwires deleverager timings";
-    expect(node.status()).to.have.all.keys(released.split(" "));
+    expect(node.status()).to.have.all.keys([...released.split(" "), "committee", "network"]);
   });
 
   it("has the checks of /readyz, in their order", () => {
