@@ -1,6 +1,6 @@
 import { messageOf } from "../../lib/errors.ts";
 import type { Hex } from "../../lib/hex.ts";
-import type { Block } from "../../chain/chain-reader.ts";
+import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import type { Market } from "../../chain/roster.ts";
 import type { Channels } from "../../consensus/network/channels.ts";
 import type { NodeDeps } from "../../node/parts.ts";
@@ -13,6 +13,7 @@ import { HoldBook } from "./holds/book.ts";
 import { Holder } from "./holds/holder.ts";
 import type { Past } from "./holds/prices.ts";
 import { isAccepted } from "./own-rules/accepted.ts";
+import type { JudgedTrip } from "./own-rules/accepted.ts";
 import type { OwnTrip } from "./own-rules/evidence.ts";
 import { guardianOf } from "./plans.ts";
 import { RULE_NAMES } from "./rules.ts";
@@ -29,6 +30,8 @@ export interface ActorParts {
   /** The k-th signer of an order waits k of these. */
   readonly turnMs: number;
   readonly signal: AbortSignal;
+  /** The trips of the DAO's own rules that act on an asset; null for a rule that may trip, for all that is known. */
+  readonly listUncalm: (asset: Hex) => readonly (JudgedTrip | null)[];
   /** Is told what has come of each order, besides `alerts`. */
   readonly onOutcome?: (pool: Hex, asset: Hex, outcome: Outcome) => void;
 }
@@ -103,7 +106,11 @@ export class Actor {
         log.warn({ event: "tripwire.orders-unread", pool: watcher.plan.pool }, text);
       });
 
-    const ended = guardian && (await this.#freezes.follow(watcher, guardian, head, at));
+    const ended =
+      guardian &&
+      (await this.#freezes.follow(watcher, guardian, head, at, (asset) =>
+        this.#hasOwnTrip(asset, guardian, at),
+      ));
     for (const [asset, outcome] of ended ?? []) alerts.conclude(watcher.plan.pool, asset, outcome);
 
     return watcher.findings().map((finding) => ({ ...finding, answer: this.#freezes.answerTo(finding) }));
@@ -155,6 +162,14 @@ export class Actor {
       for (const freezer of freezers.values()) await freezer.idle();
   }
 
+  /** Whether one of the DAO's own rules trips for an asset, or may, without an acceptance. */
+  async #hasOwnTrip(asset: Hex, guardian: Hex, at: PinnedReader): Promise<boolean> {
+    for (const trip of this.#parts.listUncalm(asset))
+      if (trip === null || !(await isAccepted(trip, guardian, at))) return true;
+
+    return false;
+  }
+
   #order({ due, freezers, head }: PoolOrders): void {
     const guardian = guardianOf(this.#deps.config);
     const roster = this.#deps.contexts.current?.roster;
@@ -204,7 +219,12 @@ export class Actor {
       member: config.member,
       book: this.#book,
       contracts: { ...config.chain, guardian },
-      isRestoring: ({ watcher }, head) => this.#freezes.isRestoring(watcher, asset, head),
+      isRestoring: (grounds, head) => {
+        const [{ watcher }] = grounds;
+        const hasOwnGround = grounds.some(({ rule }) => rule === "own");
+
+        return this.#freezes.isRestoring(watcher, asset, head, hasOwnGround);
+      },
       onOutcome: (finding, outcome) => {
         if (outcome.frozen !== undefined) this.#freezes.begin(finding, outcome.frozen);
         alerts.conclude(finding.watcher.plan.pool, asset, outcome);

@@ -45,6 +45,8 @@ export interface End extends Pick<Block, "number" | "timestamp"> {
   /** What the restored freeze takes over, because the node may no longer see it. */
   readonly jump?: Jump | undefined;
   readonly gap?: Accepted;
+  /** Set where one of the DAO's own rules was neither calm nor accepted, so that its trip brings the freeze back. */
+  readonly hasOwnTrip?: true | undefined;
 }
 
 /** A freeze that comes this soon after such a lifting brings the lifted one back. */
@@ -52,6 +54,9 @@ const RESTORING_SECONDS = 3_600n;
 
 export const isOwed = (end: End | undefined, { timestamp }: Pick<Block, "timestamp">): boolean =>
   end?.owed !== undefined && timestamp - end.timestamp <= RESTORING_SECONDS;
+
+export const isOwedToOwnRule = (end: End | undefined, { timestamp }: Pick<Block, "timestamp">): boolean =>
+  end?.hasOwnTrip === true && timestamp - end.timestamp <= RESTORING_SECONDS;
 
 export const standingIn = ({ watcher, asset }: WatchedAsset, before: Accepted): Accepted =>
   standing(watcher.seriesOf(asset, "price-gap"), before, watcher.plan.limitsOf(asset));
@@ -103,7 +108,7 @@ export function judgeEnd(
   { standing: gap, jump }: Pick<Freeze, "standing" | "jump">,
   accepted: Accepted,
   watched: WatchedAsset,
-  { number, timestamp }: Pick<Block, "number" | "timestamp">,
+  { number, timestamp, hasOwnTrip }: Pick<End, "number" | "timestamp" | "hasOwnTrip">,
 ): End {
   const { watcher, asset } = watched;
   const { ratio } = gap;
@@ -118,7 +123,12 @@ export function judgeEnd(
   const isJumpOpen = isUnanswered(jump, accepted, watched);
   const owed = isGapUnseen || isJumpOpen ? "always" : (hasGap || isTripping) && "on a trip";
 
-  return { number, timestamp, ...(owed && { owed, gap, jump: isJumpOpen ? jump : undefined }) };
+  return {
+    number,
+    timestamp,
+    ...(hasOwnTrip && { hasOwnTrip }),
+    ...(owed && { owed, gap, jump: isJumpOpen ? jump : undefined }),
+  };
 }
 
 /** Whether a jump came after the proposer looked, and the price has not gone back. */

@@ -28,7 +28,7 @@ import type { Finding } from "./watcher.ts";
 export interface FreezerDeps extends SendDeps, Pick<NodeDeps, "reportKey" | "metrics" | "dryRun"> {
   readonly contracts: OrderContracts;
   readonly book: SignatureBook;
-  readonly isRestoring?: (ground: Ground, head: Block) => boolean;
+  readonly isRestoring?: (grounds: Findings, head: Block) => boolean;
   readonly onOutcome: (ground: Ground, outcome: Outcome) => void;
 }
 
@@ -135,7 +135,7 @@ export class Freezer {
     const { member, reportKey, book } = this.#deps;
     if (this.#turn?.hash !== head.hash) {
       const ids = marketsOf(roster.markets, watcher.plan.pool, asset).map(({ id }) => id);
-      const isRestoring = this.#deps.isRestoring?.(findings[0], head);
+      const isRestoring = this.#deps.isRestoring?.(findings, head);
       this.#turn = {
         hash: head.hash,
         view: await findMarket(ids, this.#deps, isRestoring),

@@ -9,14 +9,26 @@ import { openNotes } from "../../pool/store.ts";
 import type { NoteStore, Notes } from "../../pool/store.ts";
 import { areAlike, narrowed, NOTHING } from "./accepted.ts";
 import { readFreeze, readNamedGaps } from "./lifting.ts";
-import { addLook, addNamed, beginFreeze, isOwed, judgeEnd, needsOrder } from "./freeze-note.ts";
+import {
+  addLook,
+  addNamed,
+  beginFreeze,
+  isOwed,
+  isOwedToOwnRule,
+  judgeEnd,
+  needsOrder,
+} from "./freeze-note.ts";
 import type { End, Jump, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
 import { listOrdered, listStanding } from "./ordered.ts";
 import type { Undone } from "./undone.ts";
 import type { Finding, Watcher } from "./watcher.ts";
 
+/** Whether one of the DAO's own rules is neither calm nor accepted for an asset. */
+type HasOwnTrip = (asset: Hex) => Promise<boolean>;
+
 interface AssetLook extends WatchedAsset {
+  readonly hasOwnTrip: HasOwnTrip | undefined;
   readonly guardian: Hex;
   readonly head: Block;
   readonly at: PinnedReader;
@@ -151,15 +163,25 @@ export class Freezes {
     this.#undone.delete(keyOf(watcher, asset));
   }
 
-  /** Whether an order would only bring back a freeze that has ended although the DAO has not accepted its cause. */
-  isRestoring(watcher: Watcher, asset: Hex, head: Block): boolean {
+  /**
+   * Whether an order would only bring back a freeze that has ended although the DAO has not accepted its cause.
+   * @param hasOwnGround Whether one of the DAO's own rules asks for the order.
+   */
+  isRestoring(watcher: Watcher, asset: Hex, head: Block, hasOwnGround = false): boolean {
     const key = keyOf(watcher, asset);
+    const end = this.#notes.all.get(key)?.end;
 
-    return this.#undone.has(key) || isOwed(this.#notes.all.get(key)?.end, head);
+    return this.#undone.has(key) || isOwed(end, head) || (hasOwnGround && isOwedToOwnRule(end, head));
   }
 
   /** Sees to the assets of one pool. Resolves with those whose freeze has ended, and how. */
-  async follow(watcher: Watcher, guardian: Hex, head: Block, at: PinnedReader): Promise<Map<Hex, Outcome>> {
+  async follow(
+    watcher: Watcher,
+    guardian: Hex,
+    head: Block,
+    at: PinnedReader,
+    hasOwnTrip?: HasOwnTrip,
+  ): Promise<Map<Hex, Outcome>> {
     await this.#followNamed(watcher, guardian, head, at);
 
     const ended = new Map<Hex, Outcome>();
@@ -176,7 +198,7 @@ export class Freezes {
       const note = areAlike(left, stored.accepted) ? stored : { ...stored, accepted: left };
       if (note !== stored) this.#put(watcher, asset, note);
 
-      const outcome = await this.#followFreeze(note, { watcher, asset, guardian, head, at });
+      const outcome = await this.#followFreeze(note, { watcher, asset, guardian, head, at, hasOwnTrip });
       if (outcome !== null) ended.set(asset, outcome);
 
       const { frozen, end } = this.#notes.all.get(key) ?? note;
@@ -237,9 +259,11 @@ export class Freezes {
     }
 
     if (!isGone) {
-      const end = judgeEnd(freeze, note.accepted, look, head);
+      const hasOwnTrip = (await look.hasOwnTrip?.(asset)) === true || undefined;
+      const end = judgeEnd(freeze, note.accepted, look, { ...head, hasOwnTrip });
+
       this.#put(watcher, asset, { ...note, frozen: null, end });
-      return end.owed === undefined ? LIFTED : UNACCEPTED;
+      return end.owed === undefined && !hasOwnTrip ? LIFTED : UNACCEPTED;
     }
 
     this.#put(watcher, asset, { ...note, frozen: null });

@@ -75,6 +75,7 @@ export class TripwireJob {
         alerts: this.#alerts,
         turnMs: config.tripwires.stageMs,
         signal,
+        listUncalm: (asset) => this.#own.listUncalm(asset),
         onOutcome: (pool, asset, outcome) => {
           this.#own.conclude(pool, asset, outcome);
         },

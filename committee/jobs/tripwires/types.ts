@@ -22,6 +22,8 @@ export interface TripwiresState {
 
 export interface OwnRuleState {
   readonly name: string;
+  /** The tokens that it concerns. A rule without any concerns every pool. */
+  readonly assets: readonly Hex[];
   /** The evidence in a sentence, while its alert is open. */
   readonly trip: string | null;
   /** Why its source is not known now. Then the lack of a trip says nothing. */

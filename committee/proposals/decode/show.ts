@@ -1,3 +1,4 @@
+import { decodeExcess, isTripKey } from "../../lib/accepted-trips.ts";
 import type { Hex } from "../../lib/hex.ts";
 import { decodeArguments, fieldsOf, listOf } from "./arguments.ts";
 import type { AbiValue } from "./arguments.ts";
@@ -20,10 +21,26 @@ export function roleOf(role: string): string {
 export const nameChanged = ({ storage }: DecodedCall): string =>
   storage ?? "the account that executes the proposal";
 
+/** Whether a call accepts a trip of one of the DAO's own rules, and no gap. */
+export const acceptsTrip = ({ known, args }: DecodedCall): boolean =>
+  known?.fragment.name === "acceptGap" && isTripKey(args?.[1]);
+
+function describeAcceptedTrip([, , asset = "", digits, place]: readonly AbiValue[]): string {
+  const excess = decodeExcess([digits as bigint, place as bigint]);
+  const what =
+    excess === null
+      ? "it accepts a changed value, or events, that the rule has found"
+      : `it accepts a value of up to ${show(excess)} units beyond the rule's limit`;
+
+  return `keeps one of the DAO's own rules from freezing ${show(asset)} although that rule trips: ${what}, and the call does not show which rule or what is at stake`;
+}
+
 /** The sentence that the table of functions has for a call; null if it has none, or the arguments are unread. */
 export function fromTemplate(call: DecodedCall): string | null {
   const { known, args } = call;
   if (known?.sentence == null || args === null) return null;
+  if (acceptsTrip(call)) return describeAcceptedTrip(args);
+
   const target = nameChanged(call);
   const fields = { target, ...fieldsOf(known.fragment.inputs, args) } as Record<string, AbiValue>;
   return known.sentence.replaceAll(

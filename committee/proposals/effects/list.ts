@@ -2,7 +2,7 @@ import { sentence as whole } from "../../lib/words.ts";
 import { decodeActions, flatten } from "../decode/calls.ts";
 import type { DecodedCall } from "../decode/calls.ts";
 import { isCarrier } from "../decode/functions.ts";
-import { callByName } from "../decode/show.ts";
+import { acceptsTrip, callByName } from "../decode/show.ts";
 import type { ContractFacts, ProposalSnapshot } from "../snapshot.ts";
 import { logRamp, ratio, sum } from "../tally.ts";
 import { effectsOf, isRebuild } from "./called.ts";
@@ -198,6 +198,8 @@ function dangerOf(effect: Effect, snapshot: ProposalSnapshot): number {
 /** The pool goes on lending at a price that is wrong by this gap. A quarter is more than any loan's margin. */
 function weighAcceptance({ call }: Effect): number {
   if (call?.known?.fragment.name !== "acceptGap") return 0;
+  // The rule may watch anything, so its trip must not score below the worst gap.
+  if (acceptsTrip(call)) return 1;
 
   const [price = 1, backing = 1] = [call.args?.[3], call.args?.[4]].map((bps) => Number(bps) / 100_00);
 

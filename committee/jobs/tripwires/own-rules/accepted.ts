@@ -1,17 +1,20 @@
-// How the DAO accepts a trip on the chain, so that nodes do not freeze again after its lifting. AcceptedGaps keeps that in the
-// place of a pool's gap, under a key that stands for the rule.
-import { dataSlice, id } from "ethers";
+// How the DAO accepts a trip on the chain, so that nodes do not freeze again after its lifting. An acceptance covers what the
+// voters saw: nothing that is clearly worse, and no later incident.
 import type { PinnedReader } from "../../../chain/chain-reader.ts";
 import { readOptionalView } from "../../../chain/views.ts";
 import { acceptedGapsAbi } from "../../../lib/abi.ts";
 import { ACCEPTED_GAPS } from "../../../lib/accepted-gaps.ts";
+import { decodeExcess, encodeExcess, NO_EXCESS, toTripKey } from "../../../lib/accepted-trips.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import type { OwnTrip } from "./evidence.ts";
-import { termsOf } from "./rule.ts";
+import { addTolerance, excessOf, termsOf } from "./rule.ts";
 
 type Trip = Pick<OwnTrip, "own" | "reading" | "asset">;
 
-/** A value beyond a limit keeps moving, so it is accepted for a time: long enough for a vote, and to state a new limit. */
+/** All that decides whether an acceptance covers a trip. */
+export type JudgedTrip = Trip & Pick<OwnTrip, "calmAt">;
+
+/** A value beyond a limit is accepted for so long at most: enough for a vote, and to state a new limit. */
 const LIMIT_SECONDS = 30 * 86_400;
 
 const isOfOneValue = ({ event, changesFrom }: Trip["own"]): boolean =>
@@ -19,20 +22,31 @@ const isOfOneValue = ({ event, changesFrom }: Trip["own"]): boolean =>
 
 /** A changed value is part of the key, so that the next change is not accepted. */
 const keyOf = ({ own, reading }: Trip): Hex =>
-  dataSlice(id(JSON.stringify([termsOf(own), isOfOneValue(own) && reading.value])), 12) as Hex;
+  toTripKey(JSON.stringify([termsOf(own), isOfOneValue(own) && reading.value]));
 
-export const describeOwnAcceptance = (trip: Trip, guardian: Hex): string =>
-  `acceptGap(${guardian}, ${keyOf(trip)}, ${trip.asset}, 10000, 10000, ${trip.reading.at}) on ${ACCEPTED_GAPS}`;
+export function describeOwnAcceptance(trip: Trip, guardian: Hex): string {
+  const { own, reading, asset } = trip;
+  const excess = excessOf(own, reading.value);
+  const figures = excess === null ? NO_EXCESS : encodeExcess(addTolerance(excess));
+
+  return `acceptGap(${guardian}, ${keyOf(trip)}, ${asset}, ${figures.join(", ")}, ${reading.at}) on ${ACCEPTED_GAPS}`;
+}
 
 /** False on a chain without AcceptedGaps. */
-export async function isAccepted(trip: Trip, guardian: Hex, at: PinnedReader): Promise<boolean> {
-  const { own, reading, asset } = trip;
+export async function isAccepted(trip: JudgedTrip, guardian: Hex, at: PinnedReader): Promise<boolean> {
+  const { own, reading, asset, calmAt } = trip;
   const gap = await readOptionalView(
     acceptedGapsAbi.at(ACCEPTED_GAPS).gapOf(guardian, keyOf(trip), asset),
     at,
   );
-  const seenAt = Number(gap?.[2] ?? 0n);
-  if (seenAt === 0) return false;
+  if (gap === null || gap[2] === 0n) return false;
 
-  return isOfOneValue(own) || reading.at <= seenAt + (own.event === undefined ? LIMIT_SECONDS : 0);
+  const seenAt = Number(gap[2]);
+  if (own.event !== undefined) return reading.at <= seenAt;
+  if (calmAt > seenAt) return false;
+
+  const excess = excessOf(own, reading.value);
+  if (excess === null) return true;
+
+  return excess <= (decodeExcess([gap[0], gap[1]]) ?? 0n) && reading.at <= seenAt + LIMIT_SECONDS;
 }

@@ -7,6 +7,7 @@ import type { AlertState } from "../types.ts";
 import type { Watcher } from "../watcher.ts";
 import { describeOwnAcceptance } from "./accepted.ts";
 import { describeReading } from "./evidence.ts";
+import { addTolerance, excessOf } from "./rule.ts";
 import type { OwnRule } from "./rule.ts";
 import type { OwnReading } from "./source.ts";
 import { isTrip } from "./watch.ts";
@@ -243,6 +244,12 @@ export class OwnAlerts {
 export const isAnswered = (outcome: Outcome | undefined): boolean =>
   outcome?.kind === "frozen" || outcome?.kind === "lifted";
 
-/** A further event or change is news. A value that moves beyond its limit is none. */
-const isNews = ({ event, changesFrom }: OwnRule, told: OwnReading, now: OwnReading): boolean =>
-  event === undefined ? changesFrom !== undefined && told.value !== now.value : told.hash !== now.hash;
+/** A further event or change is news, and so is a value that is clearly further beyond its limit. */
+function isNews(own: OwnRule, told: OwnReading, now: OwnReading): boolean {
+  if (own.event !== undefined) return told.hash !== now.hash;
+
+  const before = excessOf(own, told.value);
+  if (before === null) return told.value !== now.value;
+
+  return (excessOf(own, now.value) ?? 0n) > addTolerance(before);
+}

@@ -19,6 +19,8 @@ export interface OwnTrip {
   readonly reading: OwnReading;
   /** The time of the pool's chain, in unix seconds. */
   readonly at: number;
+  /** When this node last read the rule as calm, by the time of the rule's chain; 0 for never. */
+  readonly calmAt: number;
   readonly source: SourceDeps;
 }
 

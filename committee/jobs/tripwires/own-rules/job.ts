@@ -5,13 +5,14 @@ import type { ChainDeps } from "../../../node/chain-parts.ts";
 import type { Outcome } from "../freezer.ts";
 import type { AlertState, OwnRuleState } from "../types.ts";
 import type { Watcher } from "../watcher.ts";
+import type { JudgedTrip } from "./accepted.ts";
 import { isAnswered, OwnAlerts } from "./alerts.ts";
 import { describeReading } from "./evidence.ts";
 import type { OwnTrip } from "./evidence.ts";
 import type { OwnRule } from "./rule.ts";
 import { OwnWatch } from "./watch.ts";
 
-interface Deps extends Pick<ChainDeps, "config" | "rpc" | "clock" | "log" | "metrics"> {
+interface Deps extends Pick<ChainDeps, "config" | "rpc" | "clock" | "log" | "metrics" | "store"> {
   readonly signal: AbortSignal;
   readonly outbox: Outbox;
   /** Undefined on a node that can order no freeze. */
@@ -49,6 +50,7 @@ export class OwnRules {
 
       return {
         name: rule.name,
+        assets: rule.assets,
         trip,
         fault: fault ?? (verdict === null ? "It has no recent reading." : null),
       };
@@ -76,7 +78,8 @@ export class OwnRules {
 
     const due = acting.flatMap((episode) => {
       const { own, reading, isCurrent } = episode;
-      const shared = { own, reading, watcher, at: Number(head.timestamp), source: this.#watch.sourceOf(own) };
+      const times = { at: Number(head.timestamp), calmAt: this.#watch.calmAtOf(own) };
+      const shared = { own, reading, watcher, ...times, source: this.#watch.sourceOf(own) };
 
       return [...listed.intersection(new Set(own.assets))].map(async (asset) => {
         const trip: OwnTrip = { ...shared, rule: "own", asset };
@@ -87,6 +90,19 @@ export class OwnRules {
       });
     });
     return (await Promise.all(due)).flat();
+  }
+
+  /** The last trip of each rule that acts on an asset and is not read as calm now. Null stands for one of which none is known. */
+  listUncalm(asset: Hex): readonly (JudgedTrip | null)[] {
+    return this.#watch.all
+      .filter(({ rule, verdict }) => verdict !== "calm" && rule.mode === "act" && rule.assets.includes(asset))
+      .map(({ rule }) => {
+        const reading = this.#alerts.episodes.find(({ own }) => own === rule)?.reading;
+
+        return reading === undefined
+          ? null
+          : { own: rule, reading, asset, calmAt: this.#watch.calmAtOf(rule) };
+      });
   }
 
   /** Notes what has come of an order to freeze an asset. */

@@ -1,5 +1,6 @@
 // A rule that the DAO writes itself: what it watches, and when it trips.
 import { EventFragment, FunctionFragment, MaxUint256 } from "ethers";
+import type { ParamType } from "ethers";
 import { z } from "zod";
 import { address, integer, rpcUrl } from "../../../lib/schema.ts";
 import { trueOf } from "../../../lib/words.ts";
@@ -39,13 +40,36 @@ export type Terms = z.infer<z.ZodObject<typeof termsShape>>;
 const countGiven = (...values: readonly unknown[]): number =>
   values.filter((one) => one !== undefined).length;
 
-function findSignatureFault({ view, event, args = [] }: Terms): string | false {
+/** How many words these arguments take in an event's data; Infinity where their length is not fixed. */
+const countWords = (inputs: readonly ParamType[]): number =>
+  inputs.reduce((sum, input) => sum + countWordsOf(input), 0);
+
+function countWordsOf(input: ParamType): number {
+  if (input.isTuple()) return countWords(input.components);
+  if (input.isArray())
+    return input.arrayLength < 0 ? Infinity : input.arrayLength * countWordsOf(input.arrayChildren);
+
+  return input.type === "string" || input.type === "bytes" ? Infinity : 1;
+}
+
+function findEventFault({ inputs }: EventFragment, terms: Terms): string | false {
+  const { args = [], word: place = 0, changesFrom, above, below } = terms;
+  const inData = inputs.filter(({ indexed }) => !indexed);
+  if (args.length > inputs.length - inData.length)
+    return 'has more "args" than its event has indexed arguments';
+
+  return (
+    countGiven(changesFrom, above, below) > 0 &&
+    place >= countWords(inData) &&
+    `compares word ${place} of its event's data, which has no such word: indexed arguments are not in the data, so match those with "args", or leave the condition out`
+  );
+}
+
+function findSignatureFault(terms: Terms): string | false {
+  const { view, event, args = [] } = terms;
+
   try {
-    if (event !== undefined)
-      return (
-        args.length > EventFragment.from(event).inputs.filter(({ indexed }) => indexed).length &&
-        'has more "args" than its event has indexed arguments'
-      );
+    if (event !== undefined) return findEventFault(EventFragment.from(event), terms);
     if (view === undefined) return false;
 
     const { inputs } = FunctionFragment.from(view);
@@ -118,3 +142,14 @@ export function tripsOn({ changesFrom, above, below }: Terms, value: string): bo
 
   return below === undefined || BigInt(value) < BigInt(below);
 }
+
+/** How far a view or a slot lies beyond its limit; null for any other rule. */
+export function excessOf({ event, above, below }: Terms, value: string): bigint | null {
+  if (event !== undefined) return null;
+  if (above !== undefined) return BigInt(value) - BigInt(above);
+
+  return below === undefined ? null : BigInt(below) - BigInt(value);
+}
+
+/** A value beyond a limit keeps moving. It is clearly worse once it lies a tenth further beyond. */
+export const addTolerance = (excess: bigint): bigint => excess + excess / 10n;

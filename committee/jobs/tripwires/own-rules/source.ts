@@ -65,7 +65,8 @@ export class OwnSource {
 
   async #findEvent(head: Block, confirmed: bigint, deps: SourceDeps): Promise<Verdict> {
     const rule = this.#rule;
-    const trips = (log: RawLog): boolean => tripsOn(rule, valueOfLog(rule, log));
+    // A log without the word is kept, so that the rule stays blind after the cursor has passed it.
+    const trips = (log: RawLog): boolean => lacksWord(rule, log) || tripsOn(rule, valueOfLog(rule, log));
 
     if (this.#cursor === null) await requireCode(rule, head, deps);
     this.#cursor ??= new LogCursor(await findBlockBefore(head, EVENT_SECONDS, deps));
@@ -161,6 +162,8 @@ function pickWord({ contract, word = 0 }: Terms, data: string): Hex {
 
   return toWord(`0x${digits}`);
 }
+
+const lacksWord = ({ word = 0 }: Terms, { data }: RawLog): boolean => data.length < 2 + 64 * (word + 1);
 
 const valueOfLog = (terms: Terms, { data }: RawLog): Hex =>
   (terms.changesFrom ?? terms.above ?? terms.below) === undefined ? (ZeroHash as Hex) : pickWord(terms, data);

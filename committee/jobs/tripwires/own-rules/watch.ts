@@ -2,13 +2,14 @@ import type { Block } from "../../../chain/chain-reader.ts";
 import { messageOf } from "../../../lib/errors.ts";
 import { Job } from "../../../lib/job.ts";
 import type { ChainDeps } from "../../../node/chain-parts.ts";
+import { CalmTimes } from "./calm-times.ts";
 import { OwnChains } from "./chains.ts";
 import { secondsBetweenReadings } from "./rule.ts";
 import type { OwnRule } from "./rule.ts";
 import { OwnSource } from "./source.ts";
 import type { SourceDeps, Verdict } from "./source.ts";
 
-type Deps = Pick<ChainDeps, "config" | "rpc" | "clock" | "log" | "metrics"> & {
+type Deps = Pick<ChainDeps, "config" | "rpc" | "clock" | "log" | "metrics" | "store"> & {
   readonly signal: AbortSignal;
 };
 
@@ -48,6 +49,7 @@ const SLOW = "Its reading has not ended in five minutes.";
 export class OwnWatch {
   readonly #deps: Deps;
   readonly #chains: OwnChains;
+  readonly #calmTimes: CalmTimes;
   readonly #watched: readonly Watched[];
   readonly #jobs: readonly Job[];
   #head: Block | null = null;
@@ -56,6 +58,7 @@ export class OwnWatch {
   constructor(deps: Deps, rules: readonly OwnRule[], onRead: (isUrgent: boolean) => void) {
     this.#deps = deps;
     this.#chains = new OwnChains(deps);
+    this.#calmTimes = new CalmTimes(deps.store);
     this.#watched = rules.map((rule) => ({
       rule,
       source: new OwnSource(rule),
@@ -92,6 +95,10 @@ export class OwnWatch {
     return { rpc: this.#chains.rpcOf(rule), signal: this.#deps.signal };
   }
 
+  calmAtOf(rule: OwnRule): number {
+    return this.#calmTimes.of(rule);
+  }
+
   /** Returns at once. */
   onHead(head: Block): void {
     this.#head = head;
@@ -123,7 +130,12 @@ export class OwnWatch {
 
       try {
         head ??= this.#chains.readHead(rule, poolHead, signal);
-        watched.verdict = await source.judge(await head, this.sourceOf(rule));
+        const block = await head;
+        const verdict = await source.judge(block, this.sourceOf(rule));
+        if (verdict === "calm")
+          this.#calmTimes.note(rule, Number(block.timestamp), watched.verdict === "calm");
+
+        watched.verdict = verdict;
         watched.fault = null;
         watched.failures = 0;
       } catch (error) {

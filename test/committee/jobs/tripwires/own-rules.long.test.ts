@@ -28,11 +28,11 @@ async function aBridge() {
   const server = await serveRpc(provider, 0);
   await networkHelpers.mine(3);
 
-  const mint = async (): Promise<void> => {
-    await token.mint(token, 1_000);
+  const mint = async (amount = 1_000): Promise<void> => {
+    await token.mint(token, amount);
     await networkHelpers.mine(2);
   };
-  return { token, server, mint, url: `http://127.0.0.1:${server.port}/${KEY}` };
+  return { token, server, mint, chain: networkHelpers, url: `http://127.0.0.1:${server.port}/${KEY}` };
 }
 
 describe("Nodes with a rule on a bridge on another chain", () => {
@@ -130,6 +130,76 @@ describe("Nodes with a rule on a bridge on another chain", () => {
     await aave.configurator.connect(dao).setReserveFreeze(link, false, GAS);
     await awaitFreeze();
     await acceptAndLift();
+  });
+
+  it("alert and freeze again when a value is clearly further beyond its limit than the DAO has accepted", async () => {
+    await bridge.mint();
+    await start(FIVE, section({ view: "totalSupply()", above: 100 }));
+    await mineUntil("the freeze", () => nodes.every((node) => stateOf(node).alerts[0]?.isFrozen === true));
+    await acceptAndLift();
+
+    await bridge.mint(90);
+    await mine(nodes, 700);
+    await mineUntil("the reading", () =>
+      nodes.every((node) => stateOf(node).alerts[0]!.sentence.includes("is 1090")),
+    );
+    await mine();
+    expect(proposals).to.deep.equal([]);
+
+    logged.length = 0;
+    await bridge.mint(1e9);
+    await awaitFreeze();
+    expect(said("tripwire.tripped")).to.deep.equal(FIVE);
+  });
+
+  it("freeze again when an accepted value returns after the rule has been calm", async () => {
+    const set = async (value: bigint): Promise<void> => {
+      await bridge.chain.setStorageAt(await bridge.token.getAddress(), 99, value);
+      await bridge.chain.mine(3);
+    };
+    await set(200n);
+    await start(FIVE, section({ slot: 99, above: 100 }));
+    await mineUntil("the freeze", () => nodes.every((node) => stateOf(node).alerts[0]?.isFrozen === true));
+    await acceptAndLift();
+
+    await set(0n);
+    await mineUntil("the calm", () =>
+      nodes.every((node) => stateOf(node).alerts[0]!.outcome.includes("no current reading")),
+    );
+    await set(200n);
+    await awaitFreeze();
+  });
+
+  it("restore a freeze with the budget's last order after a lifting that accepts nothing", async () => {
+    const { guardian, aave, dao, link } = made.world;
+    const marketId = made.world.idOf("LINK");
+    const { adapter, target, asset, budgetPeriod, silence } = await guardian.policyOf(marketId);
+    const emergency = { ceiling: RUNG.freeze, signers: 5, operators: 3, budget: 2, validity: 3_600 };
+    const unused = { enter: 0, exit: 0, dwell: 0, minContributors: 0 };
+    await guardian
+      .connect(dao)
+      .setPolicy(
+        marketId,
+        {
+          adapter,
+          target,
+          asset,
+          budget: 3,
+          budgetPeriod,
+          silence,
+          emergency,
+          rungs: [unused, unused, unused, unused],
+        },
+        { gasLimit: 1e7 },
+      );
+    await mine();
+
+    await bridge.mint();
+    await start(FIVE, section());
+    await mineUntil("the freeze", () => nodes.every((node) => stateOf(node).alerts[0]?.isFrozen === true));
+
+    await aave.configurator.connect(dao).setReserveFreeze(link, false, GAS);
+    await awaitFreeze();
   });
 
   it("neither trip nor pass for well on an endpoint of the wrong chain, and the doctor fails", async () => {

@@ -2,7 +2,12 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, getAddress, id, toBeHex } from "ethers";
 import { network } from "hardhat";
 import type { Block } from "../../../../committee/chain/chain-reader.ts";
+import {
+  describeOwnAcceptance,
+  isAccepted,
+} from "../../../../committee/jobs/tripwires/own-rules/accepted.ts";
 import { OwnAlerts } from "../../../../committee/jobs/tripwires/own-rules/alerts.ts";
+import { CalmTimes } from "../../../../committee/jobs/tripwires/own-rules/calm-times.ts";
 import { OwnChains } from "../../../../committee/jobs/tripwires/own-rules/chains.ts";
 import {
   describeOwnTrip,
@@ -23,11 +28,14 @@ import { createMetrics } from "../../../../committee/lib/metrics.ts";
 import { faultsOf } from "../../../../committee/lib/schema.ts";
 import { SLOTS } from "../../../../committee/proposals/simulation/watch.ts";
 import { modelNames } from "../../../../committee/scoring/shipped-models.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
 import { draftOwnRules, findProxies } from "../../../../scripts/assess/draft/proxies.ts";
 import { readNetworkParameters } from "../../../../scripts/deploy/network-parameters.ts";
 import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
+import { addAcceptedGaps } from "../../../fixtures/acceptedGaps.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { deployOracle } from "../../../fixtures/deployOracle.ts";
 
 const { signal } = new AbortController();
 const SOMEBODY = `0x${"12".repeat(20)}` as const;
@@ -58,6 +66,8 @@ describe("A rule of the DAO's own", () => {
     "needs a signature": { view: "owner", above: 1 },
     "other arguments": { view: "ownerOf(string)", args: [1], above: 1 },
     'more "args"': { event: "Upgraded(address)", args: [SOMEBODY] },
+    "indexed arguments are not in the data": { event: "Upgraded(address indexed)", changesFrom: SOMEBODY },
+    "compares word 1": { ...MINT, word: 1, above: 1 },
     "in quotes if it is large": { slot: 0, above: 1e24 },
     'needs "assets"': { slot: 0, above: 1, mode: "act" },
   }))
@@ -138,6 +148,76 @@ describe("A rule of the DAO's own", () => {
       .and.deep.equal(await watch(rule)());
     await chain.time.increase(86_400);
     expect([await judge(), await watch(rule)()]).to.deep.equal(["calm", "calm"]);
+  });
+
+  it("stays blind after an event that lacks the word which its signature promises", async () => {
+    const { token, chain, watch } = await aBridge();
+    const judge = watch({ event: "Transfer(address, address, uint256)", word: 2, above: 100 });
+
+    await token.mint(SOMEBODY, 500);
+    for (let reading = 0; reading < 3; reading++) {
+      await chain.mine(200);
+      expect(await judge().catch(messageOf)).to.contain("gives no word 2");
+    }
+  });
+
+  it("is accepted only as the voters saw it: not clearly worse, and not after it has been calm", async () => {
+    const connection = await network.create();
+    const { ethers, provider } = connection;
+    const [dao] = await ethers.getSigners();
+    const { oracle } = await deployOracle(ethers);
+    const guardian = lowerHex(
+      await (await ethers.deployContract("PauseGuardian", [oracle, dao, ZeroAddress])).getAddress(),
+    );
+    const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
+    const gaps = await addAcceptedGaps(connection, dao);
+    const reader = hardhatRpc(provider);
+
+    const accept = async (keys: object, seen: bigint) => {
+      const own = aRule({ slot: 0, ...keys });
+      const tripAt = (value: bigint, at: number) => ({
+        own,
+        asset: SOMEBODY,
+        reading: { block: 1, hash: toWord(0n), at, value: toWord(value) },
+      });
+      const [, printed = ""] = /\((.*)\)/.exec(describeOwnAcceptance(tripAt(seen, 1_000), guardian))!;
+      await gaps.acceptGap(...(printed.split(", ") as [string, string, string, string, string, string]));
+
+      const pinned = { reader, multicall, blockHash: (await reader.head(signal)).hash, signal };
+      return (value: bigint, calmAt = 900, at = 2_000) =>
+        isAccepted({ ...tripAt(value, at), calmAt }, guardian, pinned);
+    };
+
+    for (const unit of [1n, 10n ** 18n, 10n ** 70n]) {
+      const above = await accept({ above: String(100n * unit) }, 200n * unit);
+      expect([await above(210n * unit), await above(210n * unit + 1n)]).to.deep.equal([true, false]);
+      expect([await above(200n * unit, 1_500), await above(200n * unit, 900, 3e6)]).to.deep.equal([
+        false,
+        false,
+      ]);
+
+      const below = await accept({ below: String(100n * unit) }, 50n * unit);
+      expect([await below(45n * unit), await below(45n * unit - 1n)]).to.deep.equal([true, false]);
+    }
+
+    const changed = await accept({ changesFrom: false }, 1n);
+    expect([await changed(1n), await changed(2n), await changed(1n, 1_500)]).to.deep.equal([
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it("remembers across a restart when it became calm", () => {
+    const store = openSqliteStore(":memory:");
+    const rule = aRule({ slot: 0, above: 100 });
+    const times = new CalmTimes(store);
+
+    times.note(rule, 1_000, false);
+    times.note(rule, 1_024, false);
+    times.note(rule, 500, false);
+    expect(new CalmTimes(store).of(rule)).to.equal(1_024);
+    store.close();
   });
 
   it("forgets an event that was reorganised away", async () => {
