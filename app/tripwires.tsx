@@ -1,4 +1,4 @@
-import { isOpen } from "../committee/jobs/tripwires/types.ts";
+import { isOfOwnRule, isOpen } from "../committee/jobs/tripwires/types.ts";
 import type {
   AlertState,
   OutflowAlert,
@@ -55,11 +55,20 @@ const keyOf = ({ pool, asset, rule, block }: AlertState): string => `${pool} ${a
 const nameAmong = (all: readonly Named[], { name, pool }: Named): string =>
   all.some((one) => one.name === name && one.pool !== pool) ? `${name} in ${pool.slice(0, 6)}…` : name;
 
-/** For each asset, the first alert that holds now. An undone freeze comes first, because an older alert may still say "frozen". */
+/**
+ * The lowest comes first. An undone freeze leads, because an older alert may still say "frozen". A rule of the DAO's own that only
+ * alerts may be open for weeks, and must not hide one that acts.
+ */
+function rankOf(alert: AlertState): number {
+  if (alert.rule === "undone") return 0;
+  if (alert.isFrozen) return 1;
+
+  return isOfOwnRule(alert) && alert.mode === "alert" ? 3 : 2;
+}
+
+/** For each asset, the gravest alert that holds now. */
 function bannersOf(alerts: readonly AlertState[]): readonly AlertState[] {
-  const open = alerts
-    .filter(isOpen)
-    .toSorted((a, b) => Number(b.rule === "undone") - Number(a.rule === "undone"));
+  const open = alerts.filter(isOpen).toSorted((a, b) => rankOf(a) - rankOf(b));
 
   return open.filter(
     (alert) => alert === open.find((one) => one.pool === alert.pool && one.asset === alert.asset),

@@ -100,7 +100,19 @@ function findAlerts(pool: PoolView, situation: Situation): Finding[] {
   return [
     ...(alerts.length > 0 ? [["danger", describeAlerts(alerts) + describeBacked(assets)] as const] : []),
     ...(outflow ? [["danger", `${describeOutflow(outflow)}.`] as const] : []),
+    ...findOwnTrips(situation),
   ];
+}
+
+/** A trip that concerns no listed asset has no alert, so nothing says which pool it spares. */
+function findOwnTrips({ tripwires }: Situation): Finding[] {
+  const { ownRules = [], alerts = [] } = tripwires ?? {};
+  const hasAlert = (name: string): boolean =>
+    alerts.some((one) => one.rule === `own:${name}` && one.isActive);
+
+  return ownRules
+    .filter(({ name, trip }) => trip !== null && !hasAlert(name))
+    .map(({ name }) => ["danger", `The DAO's own rule "${name}" has raised an alert.`]);
 }
 
 function describeAlerts(alerts: readonly AlertState[]): string {

@@ -63,6 +63,22 @@ describe("The verdict on a pool", () => {
       "calm",
       /risk is normal/,
     ],
+    [
+      "a rule of the DAO's own trips that names no asset",
+      {
+        state: {
+          tripwires: {
+            block: 1,
+            problems: [],
+            assets: [],
+            alerts: [],
+            ownRules: [{ name: "bridge", assets: [], trip: "It trips.", fault: null }],
+          },
+        },
+      },
+      "danger",
+      /own rule "bridge"/,
+    ],
     ["a collateral crashes", { market: { priceUsd: 1_700 } }, "danger", /WETH fell 15\s%.*USD 3.0 million/],
     [
       "an asset crashes that backs no debt",

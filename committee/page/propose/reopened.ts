@@ -4,12 +4,12 @@ import type { PoolConfig } from "../../config.ts";
 import { WHOLE_POOL } from "../../proposing/lines.ts";
 import { openPool } from "../../proposing/pool-calls.ts";
 import type { ListedAsset } from "../../proposing/pool-calls.ts";
-import { isOfOwnRule, listDoubts } from "../../jobs/tripwires/types.ts";
+import { listDoubts } from "../../jobs/tripwires/types.ts";
 import type { TripwiresState } from "../../jobs/tripwires/types.ts";
 import type { Call } from "../../lib/calls.ts";
 import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { printable } from "../../lib/words.ts";
+import { printable, trueOf } from "../../lib/words.ts";
 import { matchCalls } from "../../pool/controls.ts";
 import type { SetSwitch } from "../../pool/controls.ts";
 import type { VoteState } from "../types.ts";
@@ -75,7 +75,7 @@ const formatPrice = (usd: number): string =>
 
 const HARM = "Once it is reopened, anybody can borrow at that price.";
 
-function warnOfAsset(
+function warnOfPrice(
   { pool, asset, name: symbol }: PoolAsset,
   tripwires: TripwiresState | undefined,
 ): string[] {
@@ -92,14 +92,6 @@ function warnOfAsset(
   if (doubt !== undefined)
     return [`An alert on ${name} is still open, so its price may still be wrong. ${HARM}`];
 
-  const tripping = tripwires?.alerts.find(
-    (one) => one.pool === pool && one.asset === asset && isOfOwnRule(one) && one.isActive,
-  );
-  if (tripping !== undefined) {
-    const again = ` Nodes freeze ${name} again unless the DAO accepts that with ${tripping.lift[0] ?? ""}.`;
-    return [`${tripping.sentence}${tripping.mode === "act" ? again : ""}`];
-  }
-
   const isFeedWrong = tripwires?.alerts.some(
     (one) => one.pool === pool && one.asset === asset && one.isOfRawPrice && one.isActive,
   );
@@ -115,6 +107,30 @@ function warnOfAsset(
       ];
 }
 
+/** Each of the DAO's own rules that concerns the asset, and trips or has no reading. */
+function warnOfOwnRules({ pool, asset, name }: PoolAsset, tripwires: TripwiresState | undefined): string[] {
+  const { ownRules = [], alerts = [] } = tripwires ?? {};
+  const rules = ownRules.filter(
+    ({ assets }) => asset === pool || assets.length === 0 || assets.includes(asset),
+  );
+
+  return rules.flatMap(({ name: rule, trip, fault }) => {
+    const alert = alerts.find(
+      (one) => one.pool === pool && one.asset === asset && one.rule === `own:${rule}` && one.isActive,
+    );
+    const again =
+      alert?.mode === "act"
+        ? ` Nodes freeze ${printable(name)} again unless the DAO accepts that with ${alert.lift[0] ?? ""}.`
+        : "";
+
+    return trueOf([
+      trip !== null && `${trip}${again}`,
+      fault !== null &&
+        `This node cannot tell whether the rule "${rule}" trips now: check that before the vote.`,
+    ]);
+  });
+}
+
 export function warnOfReopening(
   reopened: readonly PoolAsset[],
   tripwires: TripwiresState | undefined,
@@ -124,7 +140,11 @@ export function warnOfReopening(
     return ofPool.length > 0 ? ofPool : [one];
   });
 
-  return [...new Set(assets.flatMap((one) => warnOfAsset(one, tripwires)))];
+  const warnings = assets.flatMap((one) => [
+    ...warnOfPrice(one, tripwires),
+    ...warnOfOwnRules(one, tripwires),
+  ]);
+  return [...new Set(warnings)];
 }
 
 const UNDER_WAY: readonly string[] = ["pending", "active", "succeeded", "queued"];
