@@ -177,7 +177,7 @@ function nameOf({ event, asset, rule, restriction, check, order, proposal }: Fie
   if (check !== undefined) return "CannotAct";
   if (order !== undefined) return "OrderWaiting";
   if (restriction !== undefined) return "Restricted";
-  if (rule !== undefined) return rule.startsWith("unread:") ? "TripwiresBlind" : "TripwireTripped";
+  if (rule !== undefined) return rule.startsWith("unread:") ? "RuleUnread" : "TripwireTripped";
   return asset === undefined ? "TripwiresBlind" : "AssetBlind";
 }
 

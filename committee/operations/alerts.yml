@@ -122,6 +122,12 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The tripwires no longer look at the pool {{ $labels.pool }}. /readyz says why.
+      - alert: BreakwaterRuleUnread
+        expr: breakwater_tripwire_unread == 1
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: The source of the rule {{ $labels.rule }} cannot be read, so the rule cannot trip. /status says why.
       - alert: BreakwaterAssetBlind
         expr: breakwater_tripwire_blind == 1
         for: 15m

@@ -35,9 +35,13 @@ export interface HeldOrder {
   readonly heardAt: number;
   /** The first block at which this node found that the guardian would take it. */
   openedIn: number | null;
+  /** Set once it has become void after that. Its signers did not approve it for what comes later, so it is never sent. */
+  isDropped: boolean;
 }
 
-interface StoredOrder extends Pick<HeldOrder, "openedIn"> {
+type Progress = Pick<HeldOrder, "openedIn" | "isDropped">;
+
+interface StoredOrder extends Progress {
   readonly messages: readonly Message[];
 }
 
@@ -76,8 +80,8 @@ export class OrderBook {
     this.#deps = deps;
     this.#notes = openNotes(deps.store, deps.domain.guardian, "orders to approve");
 
-    for (const { messages, openedIn } of JSON.parse(this.#notes.all.get(SLOT) ?? "[]") as StoredOrder[])
-      this.#open(messages.map(toApproval) as HeldOrder["approvals"], openedIn);
+    for (const { messages, ...progress } of JSON.parse(this.#notes.all.get(SLOT) ?? "[]") as StoredOrder[])
+      this.#open(messages.map(toApproval) as HeldOrder["approvals"], progress);
 
     void deps.channel.start({
       onMessage: (from, payload) => {
@@ -102,7 +106,7 @@ export class OrderBook {
     if (known === undefined && !this.#mayBringUp(member)) return null;
 
     known?.approvals.push(approval);
-    const held = known ?? this.#open([approval], null);
+    const held = known ?? this.#open([approval], { openedIn: null, isDropped: false });
     this.save();
     this.#deps.onAdded(held, member);
 
@@ -122,9 +126,10 @@ export class OrderBook {
   }
 
   save(): void {
-    const stored = [...this.#orders.values()].map(({ approvals, openedIn }): StoredOrder => ({
+    const stored = [...this.#orders.values()].map(({ approvals, openedIn, isDropped }): StoredOrder => ({
       messages: approvals.map(toMessage),
       openedIn,
+      isDropped,
     }));
 
     this.#notes.put(new Map([[SLOT, JSON.stringify(stored)]]));
@@ -134,8 +139,8 @@ export class OrderBook {
     return this.#deps.channel.close();
   }
 
-  #open(approvals: HeldOrder["approvals"], openedIn: number | null): HeldOrder {
-    const held = { id: idOfOrder(approvals[0]), approvals, heardAt: this.#deps.clock.now(), openedIn };
+  #open(approvals: HeldOrder["approvals"], progress: Progress): HeldOrder {
+    const held = { id: idOfOrder(approvals[0]), approvals, heardAt: this.#deps.clock.now(), ...progress };
     this.#orders.set(held.id, held);
 
     return held;

@@ -25,7 +25,7 @@ const REPEAT_MS = 30_000;
 const UNCONFIRMED_MS = 600_000;
 /** An operator who comes late can still ask what has become of an order. */
 const KEPT_SECONDS = 3_600n;
-/** Only a reorganisation or a lifting opens an ended order again, so it is read less often. */
+/** Only a reorganisation opens an ended order again, so it is read less often. */
 const REREAD_SECONDS = 60n;
 
 /** This node's attempts to send one order. */
@@ -201,13 +201,22 @@ export class OrdersJob {
 
     const standing = judge(held, reading, this.#deps);
     this.#standings.set(held, standing);
-    if (held.openedIn === null && isOpen(standing.status)) {
-      held.openedIn = Number(reading.view.block.number);
-      this.#book.save();
-    }
+    this.#noteProgress(held, standing);
 
     tellStanding(standing, this.#deps);
     if (standing.status.state === "approved") this.#sendInTurn(held, standing);
+  }
+
+  #noteProgress(held: HeldOrder, { status, view }: Standing): void {
+    const block = Number(view.block.number);
+
+    if (held.openedIn === null && isOpen(status)) held.openedIn = block;
+    // After a restart, an endpoint that is behind may show the time before the order.
+    else if (!held.isDropped && status.state === "void" && block >= (held.openedIn ?? Infinity))
+      held.isDropped = true;
+    else return;
+
+    this.#book.save();
   }
 
   #sendInTurn(held: HeldOrder, { counted }: Standing): void {

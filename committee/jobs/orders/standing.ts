@@ -55,13 +55,17 @@ async function findTransaction(
   })?.transactionHash;
 }
 
-/** An order's state follows from the chain and the signatures alone, so a restart or a reorganisation needs no case of its own. */
-export function judge({ id, approvals }: HeldOrder, reading: Reading, { contracts }: OrderDeps): Standing {
+/** Until an order is dropped, its state follows from the chain and the signatures, so a restart or a reorganisation needs no case of its own. */
+export function judge(
+  { id, approvals, isDropped }: HeldOrder,
+  reading: Reading,
+  { contracts }: OrderDeps,
+): Standing {
   const [first] = approvals;
   const counted = approvals.filter(
     ({ signature }) => faultOfSignature({ ...first, signature }, contracts, reading.view) === null,
   );
-  const [state, progress] = findState(first.order, counted, reading);
+  const [state, progress] = findState(first.order, counted, reading, isDropped);
 
   const status = {
     id,
@@ -78,6 +82,7 @@ function findState(
   order: Order,
   counted: readonly Approval[],
   { view, txHash }: Reading,
+  isDropped: boolean,
 ): [OrderState, string] {
   const stands = `The market stands at ${view.current}.`;
   if (txHash !== undefined) return ["mined", `Transaction ${txHash} is mined. ${stands}`];
@@ -87,6 +92,8 @@ function findState(
   const [fault] = faultsOf(order, view);
   if (fault !== undefined)
     return [view.block.timestamp > order.validUntil ? "expired" : "void", `${fault} ${stands}`];
+  if (isDropped)
+    return ["void", `It has been void, so it is not sent any more: propose a new one. ${stands}`];
   if (counted.length === 0) return ["void", "None of its signatures counts."];
 
   const missing = missingOf(

@@ -193,6 +193,30 @@ describe("An emergency order that operators approve", function () {
     expect(await (await post(0, evidence)).text()).to.include("a tripwire's evidence");
   });
 
+  it("is not sent after a lifting, once it has been void", async () => {
+    const { aave, dao, link } = made.world;
+    await ask("evm_setAutomine", true);
+    await start(FIVE, null);
+
+    const signed = await signNew(0);
+    const last = await sign(4, { other: signed });
+    await post(0, signed);
+    await approve([1, 2, 3], signed);
+    await waitForAll("order.proposed");
+
+    await aave.configurator.connect(dao).setReserveFreeze(link, true);
+    await waitForAll("order.ended");
+    await aave.configurator.connect(dao).setReserveFreeze(link, false);
+    await post(4, last);
+    await made.world.connection.networkHelpers.time.increase(61);
+
+    for (const member of FIVE)
+      await eventually("the dropped order", async () =>
+        (await listAt(member))[0]!.progress.includes("has been void"),
+      );
+    expect([said("order.sent"), await made.world.rungOf()]).to.deep.equal([[], RUNG.none]);
+  });
+
   it("names a rival order, and ends both when they expire", async () => {
     await start([0, 1], null);
     await post(1, await signNew(1, "pause"));
