@@ -25,6 +25,7 @@ import {
   parametersSchema,
   parseMarketParameters,
 } from "../planning/parameters.ts";
+import type { MarketParameters } from "../planning/parameters.ts";
 import { vaultStewardSchema } from "../planning/schemas/policies.ts";
 import { replacesSchema } from "./schemas/replaces.ts";
 
@@ -226,9 +227,9 @@ export const readNetworkParameters = (file: string, source: JsonFile = readJsonF
 };
 
 /** A rule that could never freeze its asset would only seem to protect it. */
-function checkOwnRules(
+export function checkOwnRules(
   file: string,
-  { ownRules = [], reserves, guardian }: Pick<z.infer<typeof schema>, "ownRules" | "reserves" | "guardian">,
+  { ownRules = [], reserves, guardian }: Pick<MarketParameters, "ownRules" | "reserves" | "guardian">,
 ): void {
   for (const { name, mode, assets } of ownRules)
     for (const symbol of assets) {

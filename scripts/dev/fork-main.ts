@@ -13,6 +13,7 @@ import { startNodes } from "../fork/clock.ts";
 import { ForkControls } from "./fork-controls.ts";
 import { exitAfter } from "../fork/exit.ts";
 import type { ForkOptions } from "../fork/options.ts";
+import { addOwnRules } from "../fork/own-rules.ts";
 import { countRequests, withSystem } from "../fork/system.ts";
 import type { System } from "../fork/system.ts";
 
@@ -24,7 +25,7 @@ export function main(options: ForkOptions, ports: Ports): Promise<never> {
   const folder = join(".breakwater", ports.port === USUAL_PORT ? "fork" : `fork-${ports.port}`);
 
   return exitAfter(0, () =>
-    withSystem(options, { folder, port: ports.port }, (system) => run(system, ports, folder)),
+    withSystem(options, { folder, port: ports.port }, (system) => run(addOwnRules(system), ports, folder)),
   );
 }
 

@@ -66,7 +66,7 @@ export interface CommitteeSetup {
   readonly isPastShortened?: boolean;
   /** By token, the reference prices that the tripwires get. */
   readonly references: Readonly<Record<string, { readonly feeds: readonly string[] }>>;
-  /** The DAO's own rules that the nodes run. By default none, because a fork has no other chain, and its feeds are replaced. */
+  /** The DAO's own rules that the nodes run. By default none, so that no drill is disturbed by one. */
   readonly ownRules?: readonly object[];
   /** The borrowers that each node knows from its start, by the book that it keeps them in. It searches for no others. */
   readonly borrowers: ReadonlyMap<Hex, readonly Hex[]>;

@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { JsonFile } from "../../committee/lib/json-file.ts";
 import { address, integer } from "../../committee/lib/schema.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
+import type { listOfRules } from "../../committee/jobs/tripwires/own-rules/rule.ts";
 import { whyUnsupported } from "../../committee/scoring/scores/table.ts";
 import { capsProblems, capsSchema } from "./schemas/caps-policy.ts";
 import { incentivesSchema, listFundProblems, treasurySchema } from "./schemas/funds.ts";
@@ -133,6 +134,8 @@ export type DeploymentParameters = Readonly<z.infer<typeof localSchema>>;
 /** The same on a market that stands already: what else a reserve has lists it on a new one. */
 export type MarketParameters = Omit<Readonly<z.infer<typeof parametersSchema>>, "reserves"> & {
   readonly reserves: Readonly<Record<string, ReserveTerms>>;
+  /** Tripwires on any contract. They name their assets by symbols. */
+  readonly ownRules?: Readonly<z.infer<ReturnType<typeof listOfRules<string>>>> | undefined;
 };
 
 /**

@@ -1,6 +1,7 @@
 // What `check` compares with the chain, for each kind of parameters file.
 import { checkDeployment } from "../checks/deployment.ts";
 import type { Finding } from "../checks/deployment.ts";
+import { readRecord } from "../engine/record.ts";
 import { checkAlone, isDeleveragerAlone, openAlone } from "../targets/deleverager/open.ts";
 import { checkGate } from "../targets/gate/check.ts";
 import { isGateAlone, readGateParameters } from "../schemas/gate.ts";
@@ -9,6 +10,7 @@ import { readNetworkParameters } from "../network-parameters.ts";
 import { describeLimits, listLimitLifts } from "../targets/pool/cap-limits.ts";
 import { listDefences } from "../targets/pool/defences.ts";
 import { openDeployment } from "../targets/pool/open.ts";
+import { listUnrecordedRules } from "../targets/pool/record.ts";
 import { ParametersError, horizonProblem } from "../../planning/parameters.ts";
 import { listRecordNotices } from "../targets/deleverager/price-records.ts";
 import type { SearchBudget } from "../../events/budget.ts";
@@ -73,6 +75,16 @@ function readSubject({ file, url, from, allowsUnprotected = false, budget }: Ask
     return {
       async *findDifferences() {
         yield* checkDeployment({ ...input, ...deployment, ...chain, fromBlock });
+
+        const record = readRecord(deployment.folder, chain.chainId);
+        if (record !== undefined && (input.parameters.ownRules ?? record.ownRules) !== undefined)
+          yield {
+            what: "own rules",
+            differences: listUnrecordedRules(input, record.ownRules).map(
+              (name) =>
+                `the rule "${name}" differs in deployment.json, which nodes go by: run deploy, and update the nodes`,
+            ),
+          };
 
         const lifts = (await listLimitLifts(deployment)).filter(({ needsNext }) => needsNext);
         if (deployment.earlierCaps.length > 0)

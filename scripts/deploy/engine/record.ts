@@ -64,6 +64,7 @@ const schema = z.object({
     })
     .optional(),
   feeds: z.record(z.string(), z.string()).optional(),
+  ownRules: z.array(z.unknown()).readonly().optional(),
   incentives: z.array(z.string()).optional(),
   treasury: z.array(z.object({ rebalancer: z.string(), edges: z.array(z.string()) })).optional(),
   /** Only a gate without a pool records its signers. */

@@ -1,9 +1,8 @@
 // Reads the source of each of the DAO's own rules, and then lets the nodes run the rule on a stand-in contract that trips it.
 import { setTimeout as delay } from "node:timers/promises";
 import { MaxUint256, ZeroHash, concat, dataSlice, id, toBeHex, toQuantity } from "ethers";
-import { z } from "zod";
 import { describeReading } from "../../../committee/jobs/tripwires/own-rules/evidence.ts";
-import { ownRulesSchema, tripsOn } from "../../../committee/jobs/tripwires/own-rules/rule.ts";
+import { tripsOn } from "../../../committee/jobs/tripwires/own-rules/rule.ts";
 import type { OwnRule } from "../../../committee/jobs/tripwires/own-rules/rule.ts";
 import {
   OwnSource,
@@ -14,12 +13,12 @@ import {
 import type { TripwiresState } from "../../../committee/jobs/tripwires/types.ts";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
-import { readJsonFile } from "../../../committee/lib/json-file.ts";
 import { trueOf } from "../../../committee/lib/words.ts";
 import type { Fork } from "../../fork/chain.ts";
 import type { Clock } from "../../fork/clock.ts";
 import { FREEZE, readRung } from "../../fork/freeze.ts";
 import { findOldestLogs } from "../../fork/logs.ts";
+import { readOwnRules } from "../../fork/own-rules.ts";
 import type { System } from "../../fork/system.ts";
 import { toRpcSource } from "../../fork/views.ts";
 import { askChain, openRpcOn } from "../../local-chain/rpc.ts";
@@ -27,8 +26,6 @@ import { listed, several } from "../../report/words.ts";
 import { NO_POOL, NO_READER, withNodes } from "../stage.ts";
 import { notRun } from "../types.ts";
 import type { Findings } from "../types.ts";
-
-const recordSchema = z.object({ ownRules: ownRulesSchema.default([]) });
 
 /** The nodes get so many blocks, and one more for each asset, since each order takes one on the fork. */
 const BLOCKS = 8;
@@ -113,7 +110,7 @@ export async function tryOwnRules(system: System): Promise<Findings> {
   if (deployment === null) return notRun(NO_POOL);
   if (pool === null) return notRun(NO_READER);
 
-  const rules = recordSchema.parse(readJsonFile(recordFile).json).ownRules;
+  const rules = readOwnRules(recordFile);
   if (rules.length === 0) return notRun('The parameters have no "ownRules".');
 
   const standIns: OwnRule[] = [];

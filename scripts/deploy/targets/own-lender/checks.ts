@@ -1,18 +1,20 @@
 import { BrowserProvider } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
+import { z } from "zod";
 import { multicallAbi } from "../../../../committee/lib/abi.ts";
 import { MULTICALL_CODE } from "../../../../committee/lib/bytecode.ts";
 import { messageOf } from "../../../../committee/lib/errors.ts";
 import { findMissingPowers, findOtherRatios, readAdapters } from "../../checks/adapters.ts";
 import type { Ask } from "../../checks/adapters.ts";
 import { checkBounds } from "../../bounds.ts";
+import { checkOwnRules, schema } from "../../network-parameters.ts";
 import { refuseUnprovenFunds } from "../funds/plan.ts";
 import type { OwnBreakwater } from "../pool/plan.ts";
 import type { MarketInput } from "../../../planning/core.ts";
 import { CREATE2_FACTORY, CREATE2_FACTORY_CODE } from "../../../planning/create2-factory.ts";
 import { findFineSteps, roundByAdapter } from "../../checks/fine-steps.ts";
 import { newestAnswer } from "../../../planning/listings.ts";
-import { ParametersError, horizonProblem, problemsIn } from "../../../planning/parameters.ts";
+import { ParametersError, horizonProblem, parseWith, problemsIn } from "../../../planning/parameters.ts";
 import { Plan, addressOf, openSteps } from "../../../planning/plan.ts";
 import type { Call, PlannedContract, Step } from "../../../planning/plan.ts";
 import { NO_RULE } from "../../../planning/schemas/policies.ts";
@@ -55,6 +57,9 @@ function checkParameters({ input: { parameters, members, market }, breakwater }:
   // `lent` is read on Aave alone.
   const [problem] = problemsIn({ ...parameters, lent: undefined });
   if (problem !== undefined) throw new ParametersError(problem);
+
+  parseWith(z.object({ ownRules: schema.shape.ownRules }), () => [], "parameters", parameters);
+  checkOwnRules("parameters", parameters);
 
   const ofVault = Object.entries(parameters.steward).map(
     ([symbol, policy]) => [symbol, { ...policy, ltv: NO_RULE }] as const,

@@ -134,6 +134,7 @@ function describeDeployment({ input, breakwater, deployer, created }: OwnPlan, c
     chainId,
     ownProtocol: describeMarket(market, created, { ...breakwater, capAdapter: breakwater.caps?.adapter }),
     ...pickKeys(parameters, POLICY_KEYS),
+    ownRules: parameters.ownRules,
     reserves: Object.fromEntries(reserves) as object,
     ...(market.capDecimals !== undefined && { steward: Object.fromEntries(ofVault) as object }),
     committee: { ...parameters.committee, members: seats },

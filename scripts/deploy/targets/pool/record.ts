@@ -1,4 +1,6 @@
 import type { Provider } from "ethers";
+import { ownRulesSchema } from "../../../../committee/jobs/tripwires/own-rules/rule.ts";
+import type { MarketParameters } from "../../../planning/parameters.ts";
 import type { OwnBreakwater } from "./plan.ts";
 import type { LendingMarket } from "../../../planning/core.ts";
 import { listSeats } from "../../members.ts";
@@ -21,7 +23,7 @@ interface Recorded extends Pick<OpenDeployment, "plan" | "folder" | "deployer" |
       readonly committee: { readonly faults: number; readonly members?: readonly ListedMember[] };
       readonly reserves: Readonly<Record<string, RecordedReserve>>;
       readonly treasury?: OpenDeployment["input"]["parameters"]["treasury"];
-      readonly ownRules?: OpenDeployment["input"]["parameters"]["ownRules"];
+      readonly ownRules?: MarketParameters["ownRules"];
       readonly history?: readonly string[] | undefined;
       readonly modelFeeds?: Readonly<Partial<Record<"BTC" | "ETH", string | undefined>>> | undefined;
     };
@@ -104,6 +106,19 @@ const listOwnRules = ({ parameters, protocol }: Recorded["input"]): readonly obj
     ...rule,
     assets: rule.assets.map((symbol) => protocol.tokens[symbol]),
   }));
+
+/** The names of the own rules in which a record differs from the parameters. Nodes run those of the record. */
+export function listUnrecordedRules(input: Recorded["input"], recorded: readonly unknown[] = []): string[] {
+  const describe = (rules: readonly unknown[]): Map<string, string> =>
+    new Map(ownRulesSchema.parse(rules).map((rule) => [rule.name, JSON.stringify(rule)]));
+
+  const wanted = describe(listOwnRules(input) ?? []);
+  const found = describe(recorded);
+
+  return [...new Set([...wanted.keys(), ...found.keys()])].filter(
+    (name) => wanted.get(name) !== found.get(name),
+  );
+}
 
 const listPlannedPolicies = ({ hookPolicySteps }: OwnBreakwater): RecordedPolicy[] =>
   hookPolicySteps.map(({ title, operation = "", data }) => ({ title, operation, data }));

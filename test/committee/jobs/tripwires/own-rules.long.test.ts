@@ -176,22 +176,20 @@ describe("Nodes with a rule on a bridge on another chain", () => {
     const { adapter, target, asset, budgetPeriod, silence } = await guardian.policyOf(marketId);
     const emergency = { ceiling: RUNG.freeze, signers: 5, operators: 3, budget: 2, validity: 3_600 };
     const unused = { enter: 0, exit: 0, dwell: 0, minContributors: 0 };
-    await guardian
-      .connect(dao)
-      .setPolicy(
-        marketId,
-        {
-          adapter,
-          target,
-          asset,
-          budget: 3,
-          budgetPeriod,
-          silence,
-          emergency,
-          rungs: [unused, unused, unused, unused],
-        },
-        { gasLimit: 1e7 },
-      );
+    await guardian.connect(dao).setPolicy(
+      marketId,
+      {
+        adapter,
+        target,
+        asset,
+        budget: 3,
+        budgetPeriod,
+        silence,
+        emergency,
+        rungs: [unused, unused, unused, unused],
+      },
+      { gasLimit: 1e7 },
+    );
     await mine();
 
     await bridge.mint();

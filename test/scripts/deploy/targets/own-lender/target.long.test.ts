@@ -6,9 +6,11 @@ import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { deploymentSchema } from "../../../../../committee/commands/config/deployment.ts";
+import { lowerHex } from "../../../../../committee/lib/hex.ts";
 import { RUNG } from "../../../../../contracts/testing/worlds.ts";
 import { serveRpc } from "../../../../../scripts/local-chain/rpc.ts";
 import { deployOnMarket } from "../../../../../scripts/deploy/breakwater.ts";
+import { openSubject } from "../../../../../scripts/deploy/commands/check-subject.ts";
 import type { MarketInput } from "../../../../../scripts/planning/core.ts";
 import { callOf } from "../../../../../scripts/planning/plan.ts";
 import { DEVELOPER } from "../../../../../scripts/dev/accounts.ts";
@@ -134,6 +136,42 @@ describe("deployOnMarket", () => {
     expect(await findDifferences(connection, parametersFile)).to.include(
       "the guardian's raise of PEARL cannot be tested while the market is stopped: check again after it reopens",
     );
+  });
+
+  it("checks and records the DAO's own rules, and check sees a rule that the record lacks", async () => {
+    const own = await load();
+    const input = await inputFor(own);
+    const rule = {
+      name: "supply",
+      contract: lowerHex(dao!.address),
+      view: "totalSupply()",
+      above: "1",
+      mode: "alert",
+    } as const;
+    const withRule = (symbol: string): MarketInput => ({
+      ...input,
+      parameters: { ...input.parameters, ownRules: [{ ...rule, assets: [symbol] }] },
+    });
+
+    expect(await failureOf(withRule("PERL"))).to.contain('names PERL, which "reserves" lacks');
+    const { parametersFile: file } = await deployOnMarket(connection, withRule("PEARL"));
+
+    const server = await serveRpc(connection.provider, 0);
+    const check = async () => {
+      const subject = await openSubject({ file, url: `http://127.0.0.1:${server.port}` }, () => undefined);
+      for await (const { what, differences } of subject.findDifferences())
+        if (what === "own rules") return differences;
+
+      return undefined;
+    };
+
+    try {
+      expect(await check()).to.deep.equal([]);
+      writeFileSync(file, readFileSync(file, "utf8").replace('"above": "1"', '"above": "2"'));
+      expect((await check())?.join()).to.contain('the rule "supply" differs');
+    } finally {
+      await server.close();
+    }
   });
 
   it("names a revert, and goes on with mended parameters without leaving the old ones scheduled", async () => {
