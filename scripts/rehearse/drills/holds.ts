@@ -48,8 +48,11 @@ async function awaitHolding(clock: Clock, holds: IPriceHolds, isWanted: boolean)
   for (let block = 0; block < MOST_BLOCKS; block++) {
     if (block > 0 || !isWanted) await clock.committee.awaitLooks(await clock.mine());
 
-    for (const end = performance.now() + BLOCK_MS; performance.now() < end; await delay(POLL_MS))
+    const end = performance.now() + BLOCK_MS;
+    while (performance.now() < end) {
       if ((await holds.heldMarkets()).length > 0 === isWanted) return true;
+      await delay(POLL_MS);
+    }
   }
 
   return false;

@@ -7,9 +7,14 @@
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Jump } from "../freeze-note.ts";
+import type { WatchPlan } from "../plans.ts";
+import type { Seen } from "../readings.ts";
 import { held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Reading, Thresholds } from "../rules.ts";
+import { agree } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
+
+type Sources = ReturnType<WatchPlan["sourcesOf"]>;
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
 
@@ -53,12 +58,22 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
   return (reference - nearest) / Math.max(reference, nearest);
 }
 
+/** The feed of the asset's market stands in where nobody has named a source. It may be the very feed that has jumped. */
+const dropEchoes = (series: readonly Seen[], { reference, feeds }: Sources): Seen[] =>
+  series.map(({ others = [], ...reading }) => ({
+    ...reading,
+    others: others.filter(
+      ({ source, price }) =>
+        source !== reference || feeds.includes(source) || !agree(price, reading.price ?? NaN),
+    ),
+  }));
+
 /** Undefined unless the pool's price has jumped, and no source has worked at about its present level since. */
 function findUncheckedJump(
-  series: readonly Reading[],
+  series: readonly Seen[],
   trips: readonly Finding[],
   past: Past,
-  limits: Thresholds,
+  { limits, sources }: { readonly limits: Thresholds; readonly sources: Sources },
 ) {
   const trip = trips.find(
     ({ rule, trip: { market } }) => rule === "price-jump" && market === undefined,
@@ -71,7 +86,9 @@ function findUncheckedJump(
   if (fromPrice === undefined || now - at > LONGEST_ERROR_SECONDS) return undefined;
 
   const isNear = ({ price: then = NaN }: Reading): boolean => Math.max(then / price, price / then) < 1.5;
-  const isChecked = series.some((one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)));
+  const isChecked = dropEchoes(series, sources).some(
+    (one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)),
+  );
   const hasFallen = trip ? trip.found < trip.expected : past.jump?.hasFallen === true;
 
   return isChecked ? undefined : { fromPrice, hasFallen };
@@ -107,7 +124,7 @@ export class PriceVerdicts {
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const jump = findUncheckedJump(series, acting, past, limits);
+    const jump = findUncheckedJump(series, acting, past, { limits, sources: watcher.plan.sourcesOf(asset) });
     const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
     const errorOf = (one: Reading): number =>
       measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);

@@ -8,10 +8,13 @@ import type { Finding, Watcher } from "../../../../committee/jobs/tripwires/watc
 import { createDice } from "../../../simulator/dice.ts";
 import { ASSET } from "./aScriptedPool.ts";
 
+const STAND_IN = "0x02";
+
 /** The pool's price, and the market's where a source works, for ten minutes unless it says otherwise. */
 interface Stretch {
   readonly price: number;
   readonly market?: number;
+  readonly source?: string;
   readonly rawPrice?: number;
   readonly minutes?: number;
 }
@@ -25,15 +28,15 @@ function judge(
   const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
   const series: Reading[] = [];
   const watcher = {
-    plan: { limitsOf: () => THRESHOLDS },
+    plan: { limitsOf: () => THRESHOLDS, sourcesOf: () => ({ feeds: [], reference: STAND_IN }) },
     seriesOf: () => series,
   } as unknown as Watcher;
 
-  return stretches.map(({ market, minutes = 10, ...prices }) => {
+  return stretches.map(({ market, source = "0x01", minutes = 10, ...prices }) => {
     let verdict: Verdict = "unknown";
 
     for (let minute = 0; minute < minutes; minute++) {
-      const others = market === undefined ? [] : [{ price: market, depthUsd: null }];
+      const others = market === undefined ? [] : [{ source, price: market, depthUsd: null }];
       series.push({ at: 60 * series.length, ...prices, others });
 
       const findings = PRICE_RULES.flatMap((rule) => {
@@ -67,6 +70,14 @@ describe("The verdict on a price, by which members sign holds", () => {
       "unknown",
       "unknown",
     ]);
+  });
+
+  it("L6 lets a named source confirm a collapse, but not the market's own feed, which may be the one that failed", () => {
+    const fall = (source: string): Verdict[] =>
+      judge([100, 5, 100].map((price) => ({ price, market: price, source })));
+
+    expect(fall("0x01")[1]).to.equal("right");
+    expect(fall(STAND_IN)).to.deep.equal(["right", "too low", "right"]);
   });
 
   it("L6 proves nothing by a rule that only alerts", () => {
