@@ -33,6 +33,7 @@ const POOL_KEYS = {
 const parametersSchema = z.object({
   chainId: chainIdSchema,
   addressesProvider: address.optional(),
+  ownRules: z.array(z.looseObject({ assets: z.array(z.string()).default([]) })).optional(),
   ...z.object(POOL_KEYS).partial().shape,
   reserves: z
     .record(
@@ -147,7 +148,7 @@ async function readSource({ deployment, parameters, pool, rpc }: SourceOptions):
 }
 
 function readParameters(file: string): Source {
-  const { chainId, addressesProvider, reserves, ...named } = readForm(file, parametersSchema);
+  const { chainId, addressesProvider, reserves, ownRules, ...named } = readForm(file, parametersSchema);
   const listed = Object.values(reserves);
   const assets = Object.fromEntries(
     listed.map(({ token, feed, depthUsd, pricedBy }) => [token, { feed, depthUsd, pricedBy }]),
@@ -156,7 +157,15 @@ function readParameters(file: string): Source {
     listed.map(({ token, secondPrices: own }) => [token, own]).filter(([, own]) => own !== undefined),
   ) as object;
 
-  const shared = { chainId, multicall: MULTICALL, secondPrices };
+  const shared = {
+    chainId,
+    multicall: MULTICALL,
+    secondPrices,
+    ownRules: ownRules?.map((rule) => ({
+      ...rule,
+      assets: rule.assets.map((symbol) => reserves[symbol]?.token ?? symbol),
+    })),
+  };
   if (addressesProvider !== undefined)
     return { ...shared, pools: [], provider: { address: addressesProvider, assets } };
 

@@ -118,7 +118,10 @@ export async function diagnoseMembership(
   signer: Hex,
   modelHash: Hex,
 ): Promise<void> {
-  if (isWaiting(config, roster.members, signer)) return say(`WAIT  membership: ${WAITING_FOR_SEAT}`);
+  if (isWaiting(config, roster.members, signer)) {
+    say(`WAIT  membership: ${WAITING_FOR_SEAT}`);
+    return;
+  }
 
   await check("membership", () => {
     const problem = membershipProblem(roster, config.member, signer, modelHash);

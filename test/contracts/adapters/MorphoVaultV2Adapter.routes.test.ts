@@ -18,7 +18,7 @@ async function fixture() {
     deployed,
     asset,
     borrower,
-    async freeze() {
+    freeze: async () => {
       await deployed.connect(guardian).raise(target, asset, RUNG.freeze);
       return deployed.withdrawIdle(target, asset, { gasLimit: 4_500_000 });
     },

@@ -28,7 +28,7 @@ async function aVaultV2() {
     borrower,
     stranger,
     raise: deployed.connect(guardian).raise,
-    async freeze() {
+    freeze: async () => {
       await deployed.connect(guardian).raise(target, asset, RUNG.freeze);
       return adapter.withdrawIdle(target, asset);
     },
@@ -217,7 +217,7 @@ async function aMetaMorpho() {
     adapter,
     asset,
     borrower: borrower!,
-    async freeze() {
+    freeze: async () => {
       await adapter.connect(guardian).raise(address, asset, RUNG.freeze);
       return adapter.connect(stranger).withdrawIdle(address, asset);
     },

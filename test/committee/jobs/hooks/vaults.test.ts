@@ -54,7 +54,7 @@ async function aGuardedVault(version: "new" | "MetaMorpho") {
     adapter,
     close: () => rounds(70_00, 2),
     /** With the first withdrawal. */
-    async freeze(): Promise<void> {
+    freeze: async (): Promise<void> => {
       await rounds(70_00, 2);
       await adapter.withdrawIdle(target, subject.asset);
     },
