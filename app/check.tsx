@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { CheckState } from "../committee/page/check-types.ts";
 import type { Answer } from "../committee/page/findings.ts";
 import type { ScoreState, VoteState } from "../committee/page/types.ts";
+import type { ShownMarket } from "./check/market.ts";
 import type { CheckRequest } from "./check/steps.ts";
 import type { CheckerMessage } from "./check/worker.ts";
 import { ask, wordsOf } from "./feeds.ts";
@@ -15,6 +16,7 @@ interface CheckProps {
   readonly marketId: string;
   readonly score: ScoreState;
   readonly vote?: VoteState;
+  readonly market?: ShownMarket;
   /** Asks the node for its state again. */
   readonly onOutdated: () => void;
 }
@@ -39,16 +41,19 @@ async function whyNoWallet(wallet: Provider | undefined, chainId: number): Promi
 }
 
 /** Checks a score in this browser: it downloads the checker and the runtime of the models only when it is asked to. */
-export function Check({ chainId, marketId, score, vote, onOutdated }: CheckProps) {
+export function Check({ chainId, marketId, score, vote, market, onOutdated }: CheckProps) {
   const { wallet } = useWallet();
   const [findings, setFindings] = useState<readonly Answer[]>([]);
+  /** Why the check did not come to its end. That is no finding about the score. */
+  const [obstacle, setObstacle] = useState<string | null>(null);
   const [isRunning, setRunning] = useState(false);
   const worker = useRef<Worker | null>(null);
   /** A result stands only as long as the page shows what was checked. */
-  const checked = JSON.stringify([marketId, score.observedAt, score.scoreBps, vote && wordsShown(vote)]);
+  const checked = JSON.stringify([marketId, score.observedAt, score.scoreBps, vote && wordsShown(vote), market]);
   const turn = useRef(0);
   useEffect(() => {
     setFindings([]);
+    setObstacle(null);
     setRunning(false);
     return () => {
       turn.current += 1;
@@ -59,12 +64,13 @@ export function Check({ chainId, marketId, score, vote, onOutdated }: CheckProps
     setFindings((before) => [...before, finding]);
   };
   const end = (why?: string) => {
-    if (why !== undefined) add({ isFine: false, text: why });
+    if (why !== undefined) setObstacle(why);
     worker.current?.terminate();
     setRunning(false);
   };
   const listen = ({ data, ports: [port] }: MessageEvent<CheckerMessage>) => {
     if (data === null) end();
+    else if ("obstacle" in data) end(data.obstacle);
     else if ("text" in data) add(data);
     else if (wallet !== undefined)
       void inTime(read(wallet, data)).then((answer) => port?.postMessage(answer));
@@ -72,6 +78,7 @@ export function Check({ chainId, marketId, score, vote, onOutdated }: CheckProps
   const start = async () => {
     const own = turn.current;
     setRunning(true);
+    setObstacle(null);
     setFindings([]);
     try {
       const check = await ask<CheckState>(`/api/check?market=${marketId}`, AbortSignal.timeout(LONGEST_MS));
@@ -92,10 +99,11 @@ export function Check({ chainId, marketId, score, vote, onOutdated }: CheckProps
         marketId,
         score,
         vote: vote ?? null,
+        market,
         noWallet,
       } satisfies CheckRequest);
     } catch (error) {
-      end(wordsOf(error));
+      if (own === turn.current) end(wordsOf(error));
     }
   };
   return (
@@ -104,9 +112,9 @@ export function Check({ chainId, marketId, score, vote, onOutdated }: CheckProps
         {isRunning ? "Checking..." : "Check this score"}
       </button>
       <div aria-live="polite">
-        {!isRunning && findings.length > 0 && (
+        {!isRunning && (findings.length > 0 || obstacle !== null) && (
           <p>
-            <b>{verdictOf(findings)}</b>
+            <b>{verdictOf(findings, obstacle)}</b> {obstacle}
           </p>
         )}
         <ol>
@@ -132,8 +140,10 @@ const wordsShown = ({ title, text, does, calls, why, unchecked, names, risk }: V
   risk,
 ];
 
-function verdictOf(findings: readonly Answer[]): string {
+function verdictOf(findings: readonly Answer[], obstacle: string | null): string {
   if (findings.some(({ isFine }) => isFine === false)) return "The check failed. Do not rely on this page.";
+  if (obstacle !== null) return "The score could not be checked, so it is neither right nor wrong yet.";
+
   return findings.every(({ isFine }) => isFine)
     ? "Every step is right."
     : "No step failed, but some points stay open.";

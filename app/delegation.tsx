@@ -30,6 +30,10 @@ export function Delegation({ token, chainId, note, onDone }: Props) {
       <p>
         Tokens count only once they are delegated, to yourself or to somebody else. They stay yours. {note}
       </p>
+      <p class="small soft">
+        A risk gate takes votes that have just moved for a possible takeover. If they are many against the quorum,
+        the next proposals need more votes, up to the class Strict.
+      </p>
       <div class="field">
         <label>
           Delegate's address{start !== null && " (empty: yourself)"}

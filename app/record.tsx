@@ -87,14 +87,14 @@ const biasOf = ({ meanBps, baseRateBps }: SkillState): string =>
     ? ""
     : `It expected too ${meanBps < baseRateBps ? "few" : "many"} falls.`;
 
-/** The committee's one error, beside that of somebody who always says the base rate. */
+/** The committee's one error, beside that of somebody who always says each asset's base rate. */
 function Skill({ skill, days }: Required<Pick<OutcomesState, "skill" | "days">>) {
   const { brierLoss, baseLoss, baseRateBps, meanBps, forecasts } = skill;
   const isTooFew = days < ENOUGH_DAYS;
   const result =
     baseLoss === 0
-      ? `A fall followed ${baseRateBps === 0 ? "none" : "each"} of the forecasts, so their skill cannot be judged.`
-      : `The committee did ${compared(skill)} than always saying ${percent(baseRateBps)}, which takes hindsight.`;
+      ? `A fall followed ${baseRateBps === 0 ? "none of the" : "all or none of each asset's"} forecasts, so their skill cannot be judged.`
+      : `The committee did ${compared(skill)} than each asset's own base rate, which takes hindsight.`;
 
   return (
     <section class="panel">
@@ -134,7 +134,7 @@ function Tables({ bins, course, skill, members = [], models }: ForecastsProps) {
   return (
     <section>
       <p class="soft">
-        The error is the mean squared error, from 0 to 1. The base rate is the share of forecasts that a fall
+        The error is the mean squared error, from 0 to 1. An asset's base rate is the share of its forecasts that a fall
         followed, and has an advantage: it is known only afterwards. Forecasts of one day overlap, and count
         little more than a single one.
       </p>

@@ -2,11 +2,11 @@ import { trueOf } from "../committee/lib/words.ts";
 import { RISK_CLASSES } from "../committee/page/types.ts";
 import type { RiskClass, VoteState } from "../committee/page/types.ts";
 
-/** The contracts' classes in a voter's words. */
+/** A class has the name that contracts, commands and manual give it. */
 export const CLASSES: Readonly<Record<RiskClass, Readonly<Record<"shape" | "words", string>>>> = {
-  Low: { shape: "○", words: "Low risk" },
-  Elevated: { shape: "▲", words: "Elevated risk" },
-  Strict: { shape: "■", words: "High risk" },
+  Low: { shape: "○", words: "Risk class Low" },
+  Elevated: { shape: "▲", words: "Risk class Elevated" },
+  Strict: { shape: "■", words: "Risk class Strict" },
 };
 
 export interface Bands {

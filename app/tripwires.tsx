@@ -7,7 +7,7 @@ import type {
 } from "../committee/jobs/tripwires/types.ts";
 import { Table } from "./chart.tsx";
 import type { Player } from "./feeds.ts";
-import { count, listNames, usd, utc } from "./format.ts";
+import { count, listNames, price, usd, utc } from "./format.ts";
 import { describeOutflow } from "./outflow.ts";
 
 interface Props {
@@ -17,34 +17,50 @@ interface Props {
 
 type Named = Pick<AlertState, "name" | "pool">;
 
+function titleOf(alert: AlertState): string {
+  const { name, rule, time, endedAt, isFrozen } = alert;
+  if (isOpen(alert)) return `${isFrozen ? `${name} was frozen` : `Alert for ${name}`} (${rule}, ${utc(time)}).`;
+
+  const end = endedAt === undefined ? "" : ` to ${utc(endedAt)}`;
+
+  return `The alert for ${name} has ended (${rule}, ${utc(time)}${end})${isFrozen ? ", but its freeze stands" : ""}.`;
+}
+
+/** An alert's own sentence is of its beginning. */
+function describeCourse(alert: AlertState): string {
+  const { rule, time, sentence, prices, isActive } = alert;
+  const isNewer = prices !== undefined && prices.at > time && rule !== "price-jump";
+  const now = isNewer ? ` Now the pool has ${price(prices.poolUsd)}, and the market ${price(prices.referenceUsd)}.` : "";
+
+  return isActive && !isNewer ? sentence : `At its beginning: “${sentence}”${now}`;
+}
+
 function Alert({ canPropose, ...alert }: AlertState & { readonly canPropose: boolean }) {
-  const { pool, asset, name, rule, sentence, outcome, time, isUnresolved, isFrozen, lift } = alert;
+  const { pool, asset, outcome, isUnresolved, isFrozen, lift } = alert;
 
   return (
     <div
-      class={isOpen(alert) ? "trouble" : undefined}
+      class={isOpen(alert) ? "trouble incident" : "incident"}
       role={isOpen(alert) ? "alert" : undefined}
       style="overflow-wrap: anywhere"
     >
       <p>
-        <strong>
-          {isFrozen ? `${name} was frozen` : `Alert for ${name}`} ({rule}, {utc(time)}).
-        </strong>{" "}
-        {sentence} {outcome} {isUnresolved && "No working source has agreed with the pool's price since."}
+        <strong>{titleOf(alert)}</strong> {describeCourse(alert)} {outcome}{" "}
+        {isUnresolved && "No working source has agreed with the pool's price since."}
       </p>
       {isFrozen && canPropose && (
         <a class="button" href={`#/propose/reopen-${pool}-${asset}`}>
           Propose to reopen
         </a>
       )}
-      <details>
+      {(isOpen(alert) || isFrozen) && (<details>
         <summary>How the DAO lifts a freeze</summary>
         <ol>
           {lift.map((call) => (
             <li key={call}>{call}</li>
           ))}
         </ol>
-      </details>
+      </details>)}
     </div>
   );
 }

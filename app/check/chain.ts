@@ -47,7 +47,7 @@ async function checkMembers(report: ReportState, vote: VoteState | null, ask: As
   } = report;
   const committee = await ask(oracleAbi.at(oracle).committee());
   const answer = committee && (await ask(committeeAbi.at(committee).configuration()));
-  if (answer === null) return wrong(`Your wallet finds no committee behind the oracle ${oracle}.`);
+  if (answer === null) return unknown(`Your wallet could not read a committee behind the oracle ${oracle}.`);
   const [seats, faults] = answer;
   const isSeated = observations.every(({ member }) => {
     const seat = seats[member] && toSeat(seats[member]);
@@ -64,11 +64,9 @@ async function checkMembers(report: ReportState, vote: VoteState | null, ask: As
       ? oracleAbi.at(oracle).configDigest()
       : proposalOracleAbi.at(oracle).configDigest(vote.governor, BigInt(vote.id)),
   );
-  return wrong(
-    digest === header.configDigest
-      ? "By your wallet the committee has other members than this node says."
-      : "By your wallet the signers are not today's committee. It may have changed since the report.",
-  );
+  return digest === header.configDigest
+    ? wrong("By your wallet the committee has other members than this node says.")
+    : unknown("By your wallet the signers are not today's committee. It may have changed since the report.");
 }
 
 async function checkStored(report: ReportState, ask: Ask): Promise<Answer> {
@@ -78,6 +76,11 @@ async function checkStored(report: ReportState, ask: Ask): Promise<Answer> {
   const { scoreBps, spreadBps } = tallyOf(report);
   if (Number(round) === report.header.round && Number(score) === scoreBps && Number(spread) === spreadBps)
     return fine("By your wallet this is the oracle's newest score.");
+  if (Number(round) !== report.header.round)
+    return unknown(
+      `By your wallet the oracle's newest score is ${Number(score) / 100} % of round ${Number(round)}, and this one is of round ${report.header.round}. Check again in a moment.`,
+    );
+
   return wrong(
     `By your wallet the oracle holds another score: ${Number(score) / 100} % of round ${Number(round)}.`,
   );
@@ -86,7 +89,8 @@ async function checkStored(report: ReportState, ask: Ask): Promise<Answer> {
 async function checkGate({ governor, id, risk }: VoteState, ask: Ask): Promise<Answer> {
   const gate = await ask(governorAbi.at(governor).proposalRisk(BigInt(id)));
   const bands = await ask(governorAbi.at(governor).riskSettings());
-  if (gate === null || bands === null) return wrong("Your wallet finds no risk class at the governor.");
+  if (gate === null || bands === null)
+    return unknown("Your wallet could not read a risk class at the governor.");
   const isSame =
     risk !== null &&
     RISK_CLASSES[Number(gate.class)] === risk.class &&

@@ -3,8 +3,9 @@ import type { CallChain } from "./chain.ts";
 import { checkShown } from "./steps.ts";
 import type { CheckRequest } from "./steps.ts";
 
-/** A finding, a question for the wallet with the port for its answer, or null at the end. */
-export type CheckerMessage = Answer | { readonly to: string; readonly data: string } | null;
+/** A finding, why the check cannot go on, a question for the wallet with the port for its answer, or null at the end. */
+export type CheckerMessage =
+  Answer | { readonly obstacle: string } | { readonly to: string; readonly data: string } | null;
 
 const run: RunModel = async (window, { input, output, steps }, onnx) => {
   // Here and not above: a proposal's check needs no model.
@@ -36,7 +37,7 @@ addEventListener("message", ({ data: request }: MessageEvent<CheckRequest>) => {
       for await (const finding of checkShown(request, run, call)) postMessage(finding);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      postMessage({ isFine: false, text: `The check could not be ended: ${why}` });
+      postMessage({ obstacle: `The check could not be ended: ${why}` } satisfies CheckerMessage);
     }
     postMessage(null);
   })();

@@ -133,12 +133,31 @@ const pay: Kind = ({ choices: { tokens } }, { pick, type }) => {
   };
 };
 
-function describeScore({ kind, name, score }: MarketState): string {
+function nameMarket({ kind, name, asset, event }: MarketState): string {
+  if (kind !== "pool") return `${withNames(name, {})}'s ${RISK_NAMES[kind]}`;
+
+  const scope = asset === undefined ? event && `: ${withNames(event, {})}` : ` from ${withNames(name, {})}`;
+
+  return `The pool's ${RISK_NAMES[kind]}${scope ?? ""}`;
+}
+
+function describeScore(market: MarketState): string {
+  const { score } = market;
   const now =
     score?.status === "fresh" ? `now ${exactly(score.scoreBps + score.spreadBps)}` : "not known now";
 
-  return `${kind === "pool" ? "The pool" : withNames(name, {})}'s ${RISK_NAMES[kind]}, ${now}`;
+  return `${nameMarket(market)}, ${now}`;
 }
+
+/** By address or id, the names under which the form has offered what a line can only write that way. */
+export const listNames = ({
+  choices: { gates, vaults },
+  markets,
+}: Pick<Offer, "choices" | "markets">): Record<string, string> =>
+  Object.fromEntries([
+    ...[...gates, ...vaults].map(({ word, name }) => [word.toLowerCase(), name] as const),
+    ...markets.map((market) => [market.id, nameMarket(market)] as const),
+  ]);
 
 function nameScore({ id, kind, name, target, asset }: MarketState, pool: PoolChoices | undefined): string {
   if (pool === undefined || target !== pool.pool) return id;

@@ -8,9 +8,19 @@ export interface FilledForm extends Omit<ProposalForm, "governor" | "account"> {
   readonly governor?: string | undefined;
   /** For the proposer, and no part of the proposal. */
   readonly notes?: readonly string[] | undefined;
+  /** The line from which the form has made the title, unless the proposer has written one. */
+  readonly titledBy?: string | undefined;
 }
 
 export const EMPTY_FORM: FilledForm = { title: "", text: "", lines: [], calls: "" };
+
+/** An automatic title goes with its line. It names no amount, so it outlasts a change of one. */
+export function changeLines({ titledBy }: FilledForm, lines: readonly string[]): Partial<FilledForm> {
+  const wordsOf = (line: string): string => line.replaceAll(/\s[\d.,\s]*/g, " ");
+  const isStale = titledBy !== undefined && !lines.some((line) => wordsOf(line) === wordsOf(titledBy));
+
+  return isStale ? { lines, title: "", titledBy: undefined } : { lines };
+}
 
 export function encodeForm(filled: FilledForm | SuggestedProposal): string {
   const bytes = Array.from(new TextEncoder().encode(JSON.stringify(filled)), (byte) =>
@@ -40,6 +50,7 @@ export function decodeForm(code: string): FilledForm | null {
       lines: toLines(found["lines"]),
       calls: toText(found["calls"]),
       notes: toLines(found["notes"]),
+      ...(typeof found["titledBy"] === "string" && { titledBy: found["titledBy"] }),
     };
   } catch {
     return null;

@@ -8,7 +8,9 @@ import { withNames } from "../format.ts";
 import { Field } from "../sending.tsx";
 import { AddChange } from "./add-change.tsx";
 import { Pick, Text } from "./fields.tsx";
-import { EMPTY_FORM, decodeForm, encodeForm } from "./link.tsx";
+import { listNames } from "./kinds.ts";
+import { Lines } from "./lines.tsx";
+import { EMPTY_FORM, changeLines, decodeForm, encodeForm } from "./link.tsx";
 import type { FilledForm } from "./link.tsx";
 import { PreviewPanel } from "./preview.tsx";
 import { isEmpty, useForm } from "./use-form.ts";
@@ -145,8 +147,9 @@ function Form({
         )}
         <Lines
           lines={lines}
+          names={listNames({ choices, markets: shown.state.markets })}
           onChange={(next) => {
-            change({ lines: next });
+            change(changeLines(filled, next));
           }}
         />
         {notes.map((note) => (
@@ -164,7 +167,7 @@ function Form({
               pool,
               lines: [...lines, ...added.lines],
               notes: [...notes, ...(added.notes ?? [])],
-              title: title || (added.title ?? ""),
+              ...(title === "" && added.title !== undefined && { title: added.title, titledBy: added.lines[0] }),
             });
           }}
         />
@@ -186,7 +189,7 @@ function Form({
           name="Title"
           value={title}
           onChange={(value) => {
-            change({ title: value });
+            change({ title: value, titledBy: undefined });
           }}
         />
         <Text
@@ -208,7 +211,7 @@ function Form({
               type="button"
               class="quiet"
               onClick={() => {
-                change({ ...EMPTY_FORM, notes: [], governor: undefined, pool: undefined });
+                change({ ...EMPTY_FORM, notes: [], titledBy: undefined, governor: undefined, pool: undefined });
               }}
             >
               Delete the draft
@@ -218,42 +221,5 @@ function Form({
       </section>
       <PreviewPanel form={form} onProposed={forget} {...shown} />
     </>
-  );
-}
-
-function Lines({
-  lines,
-  onChange,
-}: {
-  readonly lines: readonly string[];
-  readonly onChange: (lines: readonly string[]) => void;
-}) {
-  if (lines.length === 0) return null;
-
-  return (
-    <ol class="changes">
-      {lines.map((line, i) => (
-        <li key={i} class="field">
-          <Text
-            name={`Change ${i + 1}`}
-            rows={Math.ceil(line.length / 22)}
-            value={line}
-            onChange={(value) => {
-              onChange(lines.with(i, value.replaceAll("\n", " ")));
-            }}
-          />
-          <button
-            type="button"
-            class="quiet"
-            aria-label={`Remove change ${i + 1}`}
-            onClick={() => {
-              onChange(lines.toSpliced(i, 1));
-            }}
-          >
-            Remove
-          </button>
-        </li>
-      ))}
-    </ol>
   );
 }

@@ -1,7 +1,7 @@
 import { sentence, trueOf } from "../../committee/lib/words.ts";
 import type { RiskClass, VoteState } from "../../committee/page/types.ts";
 import { utc } from "../format.ts";
-import { CLASSES, bandsOf, classOf, gapsOf, newestRiskOf } from "../standing.ts";
+import { bandsOf, classOf, gapsOf, newestRiskOf } from "../standing.ts";
 import { told } from "./names.ts";
 import { isUnderWay } from "./notices.ts";
 
@@ -34,8 +34,8 @@ function isClassCurrent(vote: VoteState): boolean {
 
 /** Completes "because ...". Findings of another class than the fixed one do not explain it, and are left out. */
 export function explainClass(vote: VoteState, riskClass: RiskClass): string {
-  const words = `of its ${CLASSES[riskClass].words.toLowerCase()}`;
-  if (!isClassCurrent(vote)) return `${words} when its class was fixed`;
+  const words = `its risk class ${isClassCurrent(vote) ? "is" : "was fixed as"} ${riskClass}`;
+  if (!isClassCurrent(vote)) return words;
 
   const [finding] = listFindings(vote);
   return finding === undefined || riskClass === "Low" ? words : `${words}: ${finding}`;
@@ -61,7 +61,7 @@ function describeScore(vote: VoteState): readonly string[] {
   if (newest === null) return [];
 
   const isReview = score === null && review !== undefined;
-  const scale = isReview ? "" : `; high from ${toPoints(bandsOf(vote).strictFromBps)} on`;
+  const scale = isReview ? "" : `; Strict from ${toPoints(bandsOf(vote).strictFromBps)} on`;
 
   return trueOf([
     `Risk score: ${toPoints(newest)} of 100${scale}. This is not a probability.`,

@@ -12,6 +12,8 @@ export type Past = Omit<HistoryState, "marketId"> &
   };
 
 interface Judged {
+  /** Its place in the list of markets. */
+  readonly market: number;
   readonly time: number;
   readonly scoreBps: number;
   readonly fell: boolean;
@@ -28,8 +30,8 @@ const MOST_PERIODS = 48;
 export function outcomesOf(markets: readonly Past[]): OutcomesState {
   const judged = markets.flatMap(judge);
   const tenths = Map.groupBy(judged, ({ scoreBps }) => Math.min(9, Math.floor(scoreBps / TENTH_BPS)));
-  const own = judged.flatMap(({ said, fell }) =>
-    said.flatMap(({ scoreBps, ...who }) => (scoreBps === null ? [] : { ...who, scoreBps, fell })),
+  const own = judged.flatMap(({ market, said, fell }) =>
+    said.flatMap(({ scoreBps, ...who }) => (scoreBps === null ? [] : { ...who, market, scoreBps, fell })),
   );
   const members = [...Map.groupBy(own, ({ member }) => member)]
     .sort(([a], [b]) => a - b)
@@ -68,20 +70,28 @@ function traceCourse(judged: readonly Judged[]): NonNullable<OutcomesState["cour
   return { periodSeconds, periods };
 }
 
-function skillOf(all: readonly Pick<Judged, "scoreBps" | "fell">[]): SkillState {
-  const rate = all.filter(({ fell }) => fell).length / all.length;
+const rateOf = (all: readonly Pick<Judged, "fell">[]): number =>
+  all.filter(({ fell }) => fell).length / all.length;
+
+/** Each market has its own base rate. With one for all, knowing that a stablecoin is stable would pass for skill. */
+function skillOf(all: readonly Pick<Judged, "market" | "scoreBps" | "fell">[]): SkillState {
+  const byMarket = [...Map.groupBy(all, ({ market }) => market).values()];
+  const baseErrors = byMarket.reduce((sum, own) => sum + own.length * rateOf(own) * (1 - rateOf(own)), 0);
   const errors = all.reduce((sum, { scoreBps, fell }) => sum + (scoreBps / 10_000 - Number(fell)) ** 2, 0);
   return {
     forecasts: all.length,
     brierLoss: errors / all.length,
     meanBps: Math.round(all.reduce((sum, { scoreBps }) => sum + scoreBps, 0) / all.length),
-    baseRateBps: Math.round(rate * 10_000),
-    baseLoss: rate * (1 - rate),
+    baseRateBps: Math.round(rateOf(all) * 10_000),
+    baseLoss: baseErrors / all.length,
   };
 }
 
 /** Leaves out forecasts whose time is not over, and those with a price missing in it: nothing is filled. */
-function judge({ times, scoresBps, pricesUsd, fallBps, horizonSeconds, saidAt }: Past): readonly Judged[] {
+function judge(
+  { times, scoresBps, pricesUsd, fallBps, horizonSeconds, saidAt }: Past,
+  market: number,
+): readonly Judged[] {
   const last = times.at(-1) ?? 0;
   return times.flatMap((time, i) => {
     const [scoreBps, price] = [scoresBps[i] ?? null, pricesUsd[i] ?? null];
@@ -93,6 +103,8 @@ function judge({ times, scoresBps, pricesUsd, fallBps, horizonSeconds, saidAt }:
       if (next === null) return [];
       lowest = Math.min(lowest, next);
     }
-    return [{ time, scoreBps, fell: lowest <= price * (1 - fallBps / 10_000), said: saidAt?.(time) ?? [] }];
+    return [
+      { market, time, scoreBps, fell: lowest <= price * (1 - fallBps / 10_000), said: saidAt?.(time) ?? [] },
+    ];
   });
 }

@@ -84,6 +84,7 @@ export interface SkillState {
   /** The mean of the forecasts. */
   readonly meanBps: number;
   readonly baseRateBps: number;
+  /** The error of always giving each market its own base rate. */
   readonly baseLoss: number;
 }
 

@@ -67,10 +67,10 @@ const SETTING = toPattern(
 const SWITCH = toPattern(`(${[...SWITCHES.keys()].join("|")}) ${ASSET}`);
 const RESTORE = toPattern(`restore ${ASSET}(?:'s)? LTV`);
 const REWARDS = toPattern(
-  String.raw`(?:suspend the rewards of (\S+)|resume the rewards of (\S+) at (\S+) a day)`,
+  String.raw`(?:suspend the rewards of (\S+)|resume the rewards of (\S+) at (.+) a day)`,
 );
-const PAYMENT = toPattern(String.raw`pay (\S+) (\S+) to (\S+)`);
-const MOVE = toPattern(String.raw`move (\S+) from ${VAULT} to ${VAULT}`);
+const PAYMENT = toPattern(String.raw`pay (.+) (\S+) to (\S+)`);
+const MOVE = toPattern(String.raw`move (.+) from ${VAULT} to ${VAULT}`);
 const GAP = toPattern(
   String.raw`accept (\S+?)(?:'s)? market price at (.+?) of the pool's(?:,? with a backing of (.+))?`,
 );

@@ -86,10 +86,10 @@ describe("A visitor of breakwater dev", function () {
     const drain = page.getByRole("link", { name: /reserve factor/ });
     // A card's `innerText` is empty until the browser has laid it out, which it puts off (`content-visibility`).
     expect(await drain.textContent()).to.match(
-      /High risk[^]*2,000 WETH[^]*For 60,000[^]*Against 12,000[^]*20,000 votes short/,
+      /Risk class Strict[^]*2,000 WETH[^]*For 60,000[^]*Against 12,000[^]*20,000 votes short/,
     );
 
-    await open(/Low risk.*Raise the LTV of WBTC/);
+    await open(/Risk class Low.*Raise the LTV of WBTC/);
     await see("You have 65,000 votes.");
     await press("Vote for");
     await see("You voted for, with 65,000 votes.");
@@ -181,7 +181,7 @@ describe("A visitor of breakwater dev", function () {
     await see("Voting on “Reopen LINK” has opened.");
 
     await open("Votes");
-    await open(/Low risk.*Raise the LTV of LINK/);
+    await open(/Risk class Low.*Raise the LTV of LINK/);
     await see("Vote for");
   });
 

@@ -22,9 +22,9 @@ describe("The pages", () => {
     visit({}, async (page) => {
       await says(page, "Open votes");
       const text = (await page.locator(".badge").allTextContents()).join();
-      expect(text.match(/■ High risk/g)).to.have.length(3);
-      expect(text.match(/▲ Elevated risk/g)).to.have.length(1);
-      expect(text.match(/○ Low risk/g)).to.have.length(1);
+      expect(text.match(/■ Risk class Strict/g)).to.have.length(3);
+      expect(text.match(/▲ Risk class Elevated/g)).to.have.length(1);
+      expect(text.match(/○ Risk class Low/g)).to.have.length(1);
       expect(text.match(/\? Not fully checked/g)).to.have.length(1);
     }));
 

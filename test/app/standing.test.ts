@@ -13,7 +13,7 @@ const shown = (more: Partial<VoteState>) => {
 
 describe("How the page warns of a proposal", () => {
   it("is green where all was read and nothing found", () => {
-    expect(shown({})).to.deep.equal(["Low", "Low risk"]);
+    expect(shown({})).to.deep.equal(["Low", "Risk class Low"]);
   });
 
   const due = { pool: "0x01", loans: 7, dueLoans: 4, dueUsd: 1, borrowableUsd: 0 } as const;
@@ -37,13 +37,13 @@ describe("How the page warns of a proposal", () => {
 
   it("goes by the newest score where that is worse than the class that was fixed, and by the class where that is", () => {
     const risk = { ...LOW.risk!, class: "Elevated", riskBps: 3_500 } as const;
-    expect(shown({ risk, ...scored(6_900) })).to.deep.equal(["Strict", "High risk"]);
-    expect(shown({ risk, ...scored(0) })).to.deep.equal(["Elevated", "Elevated risk"]);
+    expect(shown({ risk, ...scored(6_900) })).to.deep.equal(["Strict", "Risk class Strict"]);
+    expect(shown({ risk, ...scored(0) })).to.deep.equal(["Elevated", "Risk class Elevated"]);
   });
 
   it("goes by the score where the governor has no gate, and by the review where there is no committee", () => {
     expect(bandsOf({ risk: null })).to.deep.equal(EXAMPLE_BANDS);
-    expect(shown({ risk: null, ...scored(7_900) })).to.deep.equal(["Strict", "High risk"]);
+    expect(shown({ risk: null, ...scored(7_900) })).to.deep.equal(["Strict", "Risk class Strict"]);
     expect(shown({ risk: null, score: null, review: { class: "Elevated", scoreBps: 2_500 } })[0]).to.equal(
       "Elevated",
     );

@@ -19,22 +19,22 @@ describe("The votes that a proposal needs", () => {
   const awaiting = withRisk(UNSCORED, { reason: "awaiting-score", isFinal: false });
 
   const cases: Readonly<Record<string, readonly [VoteState, string]>> = {
-    "high risk": [DRAIN, `${RAISED} of its high risk: it lets 60.4 % of the treasury's value leave.`],
+    "high risk": [DRAIN, `${RAISED} its risk class is Strict: it lets 60.4 % of the treasury's value leave.`],
     "a class that the newest findings do not explain": [
       withRisk(DRAIN, { class: "Elevated" }),
-      `${RAISED} of its elevated risk when its class was fixed.`,
+      `${RAISED} its risk class is Elevated when its class was fixed.`,
     ],
     "a finding about the votes": [
       { ...DRAIN, why: ["one voter cast all votes"] },
-      `${RAISED} of its high risk: one voter cast all votes, as of ${utc(BEGUN)}.`,
+      `${RAISED} its risk class is Strict: one voter cast all votes, as of ${utc(BEGUN)}.`,
     ],
     "no score in time": [UNSCORED, `${RAISED} the committee did not score it in time.`],
     "no score yet": [awaiting, `${RAISED} the committee's score is not in yet. It may need fewer later.`],
     "a flagged score": [{ ...UNSCORED, score: flagged }, `${RAISED} the committee's score is flagged.`],
-    "low risk": [HARMLESS, `${USUAL}, because of its low risk.`],
+    "low risk": [HARMLESS, `${USUAL}, because its risk class is Low.`],
     "a low class beside a high score": [
       { ...HARMLESS, score: DRAIN.score },
-      `${USUAL}, because of its low risk when its class was fixed.`,
+      `${USUAL}, because its risk class was fixed as Low.`,
     ],
     "a class that the DAO asks no more of": [withTally(DRAIN, { needed: toWei(40_000) }), `${USUAL}.`],
     "exempt calls": [withRisk(HARMLESS, { reason: "exempt" }), `${USUAL}: it is exempt from the risk gate.`],
@@ -45,7 +45,7 @@ describe("The votes that a proposal needs", () => {
     ],
     "an unknown normal quorum": [
       withTally(DRAIN, { neededWithoutGate: null }),
-      "Needs 80,000 votes because of its high risk",
+      "Needs 80,000 votes because its risk class is Strict",
     ],
     "a closed vote": [DEFEATED, "Needed 80,000 votes instead of 40,000 because"],
     "a vote that has not opened": [PENDING, "Its quorum is set when voting opens and is raised if"],
@@ -71,7 +71,7 @@ describe("The votes that a proposal needs", () => {
 
     const { standing, need } = viewOf({ ...UNSCORED, score: DRAIN.score });
     expect([standing.words, need?.reason]).to.deep.equal([
-      "High risk",
+      "Risk class Strict",
       "because the committee did not score it in time.",
     ]);
   });

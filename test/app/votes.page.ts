@@ -17,8 +17,8 @@ describe("What a voter is told", () => {
     return visit({ routes: routesOf(vote) }, async (page) => {
       await says(page, "Breakwater warns of risky DAO votes");
       await says(page, "Example DAO, proposed by 0xc1c1…c1c1");
-      await page.getByText("High risk").click();
-      await says(page, "Risk score: 69 of 100; high from 40 on.");
+      await page.getByText("Risk class Strict").click();
+      await says(page, "Risk score: 69 of 100; Strict from 40 on.");
       await says(page, "Its risk score was 35 when its class was fixed.");
       await page.getByText("Who is who").click();
       await says(page, proposer);
@@ -105,7 +105,7 @@ describe("What a voter is told", () => {
       { path: "markets", routes: stateOf(aState({ committee, markets: [], votes: [vote] })) },
       async (page) => {
         await says(page, "A draft: nobody has proposed it yet");
-        await page.getByText("High risk").click();
+        await page.getByText("Risk class Strict").click();
         await says(page, "Risk score: 79 of 100. This is not a probability. It is by the rules alone");
         expect(await textOf(page)).to.not.match(/Markets|Record|Check this score|Voting opens|Delegate/);
       },
@@ -132,7 +132,7 @@ describe("The first screen of a phone", () => {
     risky: [
       DRAIN,
       "go from the treasury to the proposer",
-      "Needs 80,000 votes instead of 40,000 because of its high risk: it lets 60.4 % of the treasury's value leave.",
+      "Needs 80,000 votes instead of 40,000 because its risk class is Strict: it lets 60.4 % of the treasury's value leave.",
     ],
     unscored: [
       UNSCORED,

@@ -6,6 +6,8 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
+import { Incidents, isSameIncident, toEnded } from "./incidents.ts";
+import type { Incident } from "./incidents.ts";
 import { OpenGaps } from "./open-gaps.ts";
 import { isGapRule } from "./rules.ts";
 import type { Watched } from "./survey.ts";
@@ -33,7 +35,6 @@ interface Episode {
 export type Answered = Finding & { readonly answer?: Outcome | null };
 
 const QUIET_SECONDS = 600;
-const KEPT_ALERTS = 32;
 const STILL_IN_DOUBT =
   "But no source has seen the gap close, so this node's keeper goes on leaving it alone.";
 
@@ -42,7 +43,11 @@ type Subject = Pick<AlertState, "pool"> & Partial<Pick<AlertState, "asset" | "na
 
 const subjectKeyOf = ({ pool, asset }: Partial<Subject>): string => `${pool ?? ""} ${asset ?? ""}`;
 const nameOf = ({ pool, name }: Subject): string => (name === undefined ? pool : `the price of ${name}`);
-const keyOf = ({ watcher, asset, rule }: Finding) => id(`${watcher.plan.pool} ${asset} ${rule}`) as Hex;
+const keyOfAlert = ({ pool, asset, rule }: Pick<AlertState, "pool" | "asset" | "rule">) =>
+  id(`${pool} ${asset} ${rule}`) as Hex;
+const keyOf = ({ watcher, asset, rule }: Finding): Hex =>
+  keyOfAlert({ pool: watcher.plan.pool, asset, rule });
+const toIncident = ({ alert, lastAt, told }: Episode): Incident => ({ alert, lastAt, told: [...told] });
 const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
 
 /** Tells log, metrics, page and webhook of each trip once, and of what came of it. */
@@ -59,13 +64,13 @@ export class Alerts {
   readonly #gaps: OpenGaps;
   /** By pool and asset, the undone freezes that have been told. */
   readonly #undone = new Map<string, Pick<Episode, "alert" | "told">>();
-  #ended: readonly AlertState[] = [];
-  #endedCount = 0;
+  readonly #incidents: Incidents;
 
   constructor(deps: AlertDeps) {
     this.#deps = deps;
     this.outbox = new Outbox(deps);
     this.#gaps = new OpenGaps(deps.store);
+    this.#incidents = new Incidents(deps.store, deps.log);
     const open = this.outbox.open
       .map(({ fields }) => fields)
       .filter(({ event }) => event.startsWith("tripwire."));
@@ -81,19 +86,16 @@ export class Alerts {
       return { ...addBlindAssets(alert, finding), ...(prices && { prices }) };
     });
     const unresolved = this.#gaps.listUnresolved(active.filter(({ isOfRawPrice }) => !isOfRawPrice));
-    const isUnresolved = (alert: AlertState): boolean =>
-      unresolved.some(
-        (one) =>
-          subjectKeyOf(one) === subjectKeyOf(alert) && one.rule === alert.rule && one.block === alert.block,
-      );
-
     const undone = [...this.#undone.values()].map(({ alert }) => alert);
-    return [...this.#ended.filter((alert) => !isUnresolved(alert)), ...unresolved, ...active, ...undone];
+    const open = [...unresolved, ...active, ...undone];
+    const ended = this.#incidents.ended.filter((alert) => !open.some((one) => isSameIncident(one, alert)));
+
+    return [...ended, ...open];
   }
 
-  /** How many ended alerts of this run are no longer kept. */
+  /** How many ended alerts are no longer kept. */
   get dropped(): number {
-    return this.#endedCount - this.#ended.length;
+    return this.#incidents.dropped;
   }
 
   /** Whether a gap has tripped, and no source as good has seen it close. */
@@ -120,7 +122,7 @@ export class Alerts {
   ): void {
     for (const finding of findings) {
       const key = keyOf(finding);
-      const running = this.#active.get(key);
+      const running = this.#active.get(key) ?? this.#resume(finding, now);
       // A trip that was in doubt, and is no longer, is news.
       const isConfirmed = running?.alert.mode === "alert" && finding.mode === "act";
       const isOfOtherPrice = running?.alert.isOfRawPrice !== finding.trip.isOfRawPrice;
@@ -136,11 +138,12 @@ export class Alerts {
       this.#active.set(key, episode);
     }
     this.#endInherited(pool, findings, now);
-    for (const [key, { alert, lastAt }] of this.#active) {
+    for (const [key, episode] of this.#active) {
+      const { alert, lastAt } = episode;
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
       const isUnseen = isGapRule(alert.rule) && this.#gaps.isOpen(alert);
       this.#active.delete(key);
-      this.#keepEnded({ ...alert, isActive: false });
+      this.#incidents.keep(toEnded(toIncident(episode)));
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell(
         "tripwire.cleared",
@@ -148,12 +151,41 @@ export class Alerts {
         `The rule ${alert.rule} no longer trips on ${alert.name}.${isUnseen ? ` ${STILL_IN_DOUBT}` : ""}`,
       );
     }
+    this.#save();
+  }
+
+  /** The webhook has been told of its beginning already. */
+  #resume(finding: Finding, now: number): Episode | undefined {
+    const { watcher, asset, rule, mode, trip } = finding;
+    const about = {
+      pool: watcher.plan.pool,
+      asset,
+      rule,
+      mode,
+      ...(trip.isOfRawPrice && { isOfRawPrice: true as const }),
+    };
+    const { alert, told } = this.#incidents.resume(about, now) ?? {};
+    if (alert === undefined) return undefined;
+
+    this.#deps.metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
+    this.#deps.log.warn(
+      { event: "tripwire.resumed", ...alert },
+      `The rule ${rule} still trips on ${alert.name}.`,
+    );
+
+    return { alert, finding, lastAt: now, told: new Set(told) };
+  }
+
+  #save(): void {
+    this.#incidents.save([...this.#active.values()].map(toIncident));
   }
 
   /** A trip that goes on has its own episode now. One that stays quiet is told to be over, so that pagers resolve it. */
   #endInherited(pool: Hex, findings: readonly Finding[], now: number): void {
     const since = this.#firstLooks.get(pool) ?? now;
     this.#firstLooks.set(pool, since);
+    if (now - since > QUIET_SECONDS) this.#incidents.endEarlier(pool);
+
     for (const fields of this.#inherited) {
       const { asset, rule = "" } = fields;
       const goesOn =
@@ -184,6 +216,12 @@ export class Alerts {
       const lift = kind === "frozen" ? liftOf(alert) : "It is not frozen.";
       this.#tell(`tripwire.${kind}`, alert, `${alert.sentence} ${outcome} ${lift}`);
     }
+
+    if (kind === "lifted" || kind === "reorganised") {
+      this.#incidents.endFreeze({ pool, asset }, outcome);
+      this.#gaps.endFreeze({ pool, asset }, outcome);
+    }
+    this.#save();
   }
 
   /** Tells once that a freeze is undone, and once that this is over. */
@@ -205,17 +243,12 @@ export class Alerts {
       if (alert.pool !== pool || undone.some(({ asset }) => asset === alert.asset)) continue;
 
       const outcome = `The freeze of ${alert.name} is no longer undone: it stands again, the DAO has lifted it, or nodes have stopped trying to restore it. Check the asset's restriction.`;
-      const ended = { ...alert, isActive: false, outcome };
+      const ended = { ...alert, isActive: false, endedAt: Number(head.timestamp), outcome };
       this.#undone.delete(key);
-      this.#keepEnded(ended);
+      this.#incidents.keep(ended);
       metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell("tripwire.cleared", ended, outcome);
     }
-  }
-
-  #keepEnded(alert: AlertState): void {
-    this.#ended = [...this.#ended, alert].slice(-KEPT_ALERTS);
-    this.#endedCount += 1;
   }
 
   #begin(finding: Answered, now: number, marketId: Hex | undefined): Episode {
@@ -226,16 +259,20 @@ export class Alerts {
         ? ""
         : ` To freeze it: npx breakwater propose-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
     const acting = finding.answer?.sentence ?? "The members are asked to freeze it.";
+    // A gap that nobody has seen close is still the same incident.
+    const unresolved = this.#gaps
+      .listUnresolved([])
+      .find((one) => keyOf(finding) === keyOfAlert(one) && one.mode === mode && !trip.isOfRawPrice);
     const alert: AlertState = {
       pool: watcher.plan.pool,
       asset,
       name,
       rule,
       mode,
-      block: trip.evidence.at(-1)?.block ?? 0,
-      time: now,
+      block: unresolved?.block ?? trip.evidence.at(-1)?.block ?? 0,
+      time: unresolved?.time ?? now,
       isActive: true,
-      sentence: sentenceOf(rule, name, trip) + describeBlindNeighbours(finding),
+      sentence: unresolved?.sentence ?? sentenceOf(rule, name, trip) + describeBlindNeighbours(finding),
       outcome: mode === "act" ? acting : `${describeDoubt(finding)}The rule only alerts.${byHand}`,
       isFrozen: finding.answer?.kind === "frozen",
       lift: watcher.survey.liftOf(asset),

@@ -2,6 +2,7 @@ import { id } from "ethers";
 import type { Hex } from "../../lib/hex.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { NoteStore, Notes } from "../../pool/store.ts";
+import { endFreezeIn } from "./incidents.ts";
 import { gapOf, highOf, isGapRule, lowOf, marketOf } from "./rules.ts";
 import type { Counted } from "./sources.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
@@ -137,6 +138,13 @@ export class OpenGaps {
 
   isOpen(subject: Subject): boolean {
     return this.#notes.all.get(keyOf(subject))?.isOpen === true;
+  }
+
+  endFreeze(subject: Subject, outcome: string): void {
+    const gap = this.#notes.all.get(keyOf(subject));
+    if (gap?.alert.isFrozen !== true) return;
+
+    this.#notes.put(new Map([[keyOf(subject), { ...gap, alert: endFreezeIn(gap.alert, subject, outcome) }]]));
   }
 
   /** Of the assets that have no active alert of a gap. */

@@ -91,9 +91,11 @@ export interface AlertState extends Pick<WatchedState, "pool" | "asset" | "name"
   readonly time: number;
   /** Whether it has tripped within the last minutes. */
   readonly isActive: boolean;
-  /** The evidence. */
+  /** Of an alert that has ended: about when its rule last tripped, in unix seconds. */
+  readonly endedAt?: number;
+  /** The evidence at its beginning. */
   readonly sentence: string;
-  /** What came of it, a sentence. */
+  /** What has come of it until now, a sentence. */
   readonly outcome: string;
   readonly isFrozen: boolean;
   /** The calls with which the DAO lifts a freeze. */

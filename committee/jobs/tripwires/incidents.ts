@@ -1,0 +1,136 @@
+// An incident begins with a rule's first trip on an asset, and ends once that rule has been quiet. A restart changes neither.
+import { id } from "ethers";
+import { messageOf } from "../../lib/errors.ts";
+import type { Hex } from "../../lib/hex.ts";
+import type { Logger } from "../../lib/logger.ts";
+import { openNotes } from "../../pool/store.ts";
+import type { NoteStore, Notes } from "../../pool/store.ts";
+import type { Outcome } from "./freezer.ts";
+import type { AlertState } from "./types.ts";
+
+export interface Incident {
+  readonly alert: AlertState;
+  /** Unix seconds of its last trip. */
+  readonly lastAt: number;
+  /** The outcomes that the webhook has been told. */
+  readonly told: readonly Outcome["kind"][];
+}
+
+interface Note {
+  readonly open: readonly Incident[];
+  readonly ended: readonly AlertState[];
+  readonly endedCount: number;
+}
+
+type Subject = Pick<AlertState, "pool" | "asset">;
+
+const SLOT = id("incidents") as Hex;
+const KEPT_ALERTS = 32;
+/** After a longer pause of the node, a trip is taken for a new incident. */
+const LONGEST_PAUSE_SECONDS = 86_400;
+
+const NEVER_FROZEN = "The rule has not had it frozen.";
+
+const isOfRule = (a: AlertState, b: Subject & Pick<AlertState, "rule">): boolean =>
+  a.pool === b.pool && a.asset === b.asset && a.rule === b.rule;
+
+export const isSameIncident = (a: AlertState, b: AlertState): boolean =>
+  isOfRule(a, b) && a.block === b.block;
+
+/** An alert whose freeze has ended says so, however old it is. */
+export const endFreezeIn = (alert: AlertState, { pool, asset }: Subject, outcome: string): AlertState =>
+  alert.isFrozen && alert.pool === pool && alert.asset === asset
+    ? { ...alert, isFrozen: false, outcome }
+    : alert;
+
+/** What was being done about a trip is no longer true after its end. */
+export function toEnded({ alert, lastAt, told }: Incident): AlertState {
+  const outcome = alert.isFrozen || told.includes("lifted") ? alert.outcome : NEVER_FROZEN;
+
+  return { ...alert, isActive: false, endedAt: lastAt, outcome };
+}
+
+/** The incidents that have ended, and those that an earlier run has left open. */
+export class Incidents {
+  readonly #notes: Notes<Note>;
+  readonly #log: Pick<Logger, "warn">;
+  #earlier: readonly Incident[];
+  #ended: readonly AlertState[];
+  #endedCount: number;
+  #saved = "";
+
+  constructor(store: NoteStore, log: Pick<Logger, "warn">) {
+    this.#notes = openNotes(store, "0x", "incidents");
+    this.#log = log;
+
+    const { open = [], ended = [], endedCount = 0 } = this.#notes.all.get(SLOT) ?? {};
+    this.#earlier = open;
+    this.#ended = ended;
+    this.#endedCount = endedCount;
+  }
+
+  /** The newest last. */
+  get ended(): readonly AlertState[] {
+    return this.#ended;
+  }
+
+  /** How many ended alerts are no longer kept. */
+  get dropped(): number {
+    return this.#endedCount - this.#ended.length;
+  }
+
+  /** The incident of an earlier run that goes on with this trip. */
+  resume(
+    trip: Subject & Pick<AlertState, "rule" | "mode" | "isOfRawPrice">,
+    now: number,
+  ): Incident | undefined {
+    const found = this.#earlier.find(({ alert }) => isOfRule(alert, trip));
+    if (found === undefined) return undefined;
+
+    this.#earlier = this.#earlier.filter((one) => one !== found);
+    const { mode, isOfRawPrice } = found.alert;
+    const isAlike = mode === trip.mode && isOfRawPrice === trip.isOfRawPrice;
+    if (isAlike && now - found.lastAt <= LONGEST_PAUSE_SECONDS) return found;
+
+    this.keep(toEnded(found));
+    return undefined;
+  }
+
+  /** Ends the incidents of an earlier run that have not tripped again. */
+  endEarlier(pool: Hex): void {
+    for (const one of this.#earlier) if (one.alert.pool === pool) this.keep(toEnded(one));
+    this.#earlier = this.#earlier.filter(({ alert }) => alert.pool !== pool);
+  }
+
+  keep(alert: AlertState): void {
+    const others = this.#ended.filter((one) => !isSameIncident(one, alert));
+
+    this.#endedCount += 1 + others.length - this.#ended.length;
+    this.#ended = [...others, alert].slice(-KEPT_ALERTS);
+  }
+
+  endFreeze(subject: Subject, outcome: string): void {
+    this.#ended = this.#ended.map((alert) => endFreezeIn(alert, subject, outcome));
+    this.#earlier = this.#earlier.map((one) => {
+      const alert = endFreezeIn(one.alert, subject, outcome);
+
+      return alert === one.alert ? one : { ...one, alert, told: ["lifted"] };
+    });
+  }
+
+  /** Writes only what has changed. A full disk must not keep a freeze from being ordered, so the next call tries again. */
+  save(active: readonly Incident[]): void {
+    const note = { open: [...this.#earlier, ...active], ended: this.#ended, endedCount: this.#endedCount };
+    const text = JSON.stringify(note, (key, value: unknown) =>
+      key === "lastAt" ? Math.floor(Number(value) / 600) : value,
+    );
+    if (text === this.#saved || note.open.length + note.ended.length === 0) return;
+
+    try {
+      this.#notes.put(new Map([[SLOT, note]]));
+      this.#saved = text;
+    } catch (error) {
+      this.#log.warn({ event: "store.failed", reason: messageOf(error) }, "An incident is not stored yet.");
+    }
+  }
+}
