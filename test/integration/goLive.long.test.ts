@@ -220,7 +220,7 @@ describe("Going live with four operators", function () {
     const planned = await dao.run("deploy", "--parameters", FILE);
     dao.write(FILE, reviewed);
 
-    expect(planned).to.contain("can lose the quorum. Only 2 members");
+    expect(planned).to.contain("that takes 3 members, and they have 2");
   });
 
   it("replaces a member, whose successor starts early and takes the seat by itself", async () => {

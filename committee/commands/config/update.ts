@@ -40,7 +40,13 @@ export async function updateConfig(input: UpdateSetup): Promise<string> {
   const copy = replaceConfig(out, after);
   const advice = `${out} is updated, and ${copy} is as it was. Restart the node to use it.\n`;
 
-  return [...differences, ...notes, ...noteDeleverager(config, deployment), advice].join("\n");
+  return [
+    ...differences,
+    ...notes,
+    ...noteLostSources(differences),
+    ...noteDeleverager(config, deployment),
+    advice,
+  ].join("\n");
 }
 
 function refuseOtherDeployment(
@@ -109,6 +115,18 @@ async function readSigner(config: Extract<NodeConfig, { member: number }>): Prom
   const { address } = readForm(report.slice("keystore://".length), z.object({ address: z.string() }));
 
   return lowerHex(`0x${address.replace(/^0x/, "")}`);
+}
+
+function noteLostSources(differences: readonly string[]): string[] {
+  const pathOf = (line: string): string => line.slice(2).split(": ")[0] ?? "";
+  const isLost = (line: string): boolean =>
+    line.startsWith("- tripwires.") && differences.filter((one) => pathOf(one) === pathOf(line)).length === 1;
+
+  return differences.some(isLost)
+    ? [
+        "Warning: the tripwires lose sources or rules that the record does not have. If you wrote them, ask the DAO to add them to its parameters.",
+      ]
+    : [];
 }
 
 const hasKeeper = ({ deleverager }: NodeConfig): boolean => deleverager?.keeper !== undefined;

@@ -19,11 +19,11 @@ import { Lookups } from "../timeline/lookups.ts";
 import { describeLimit } from "../timeline/restrictions.ts";
 import { RISK_KINDS, findSources, keepReadable } from "../timeline/sources.ts";
 import type { TimelineConfig } from "../timeline/sources.ts";
-import { explainNoFreeze } from "./freezes.ts";
+import { readFreezeTerms } from "./freezes.ts";
 import type { CommitteeAt } from "./freezes.ts";
-import { explainNoQuorum } from "./quorum.ts";
+import { listMemberProblems } from "./members.ts";
 import { readLastRounds } from "./signers.ts";
-import type { CommitteeStatus, MarketStatus, MemberStatus, NetworkStatus } from "./types.ts";
+import type { CommitteeStatus, MarketStatus, MemberStatus } from "./types.ts";
 
 export interface StatusConfig extends Pick<TimelineConfig, "pools" | "hooks"> {
   /** A gate without a pool has no oracle of markets. */
@@ -41,7 +41,7 @@ interface Look extends CommitteeAt {
   readonly rpc: Rpc;
 }
 
-type Findings = Pick<CommitteeStatus, "markets" | "restrictions" | "due" | "problems">;
+type Findings = Pick<CommitteeStatus, "markets" | "restrictions" | "due" | "needs" | "problems">;
 
 /** The gas limit of a freeze on Aave. */
 const FREEZE_GAS = 2_000_000n;
@@ -49,9 +49,6 @@ const FREEZE_GAS = 2_000_000n;
 const STALE = 1n;
 /** Ten of Ethereum's blocks. */
 const HEAD_MAX_AGE_SECONDS = 120;
-
-const GATE_UNHEARD =
-  "A gate signs only when there is a proposal, so the chain does not tell whether its members run. Add --node with a member's address.";
 
 const ACT_WORDS: Readonly<Record<Act, string>> = {
   tighten: "the steward's look at a higher risk",
@@ -77,8 +74,7 @@ export async function readStatus(
     seats.members.map(({ index }) => committeeAbi.at(committee).roster(1n << BigInt(index))),
     at,
   );
-  const able = seats.members.filter(({ index }) => rosters[index] !== null);
-  const look = { config, rpc, head, at, able, seats };
+  const look = { config, rpc, head, at, seats };
 
   const [lastRounds, gas, findings] = await Promise.all([
     roster &&
@@ -87,17 +83,28 @@ export async function readStatus(
     readGas(seats.members, look),
     roster && oracle
       ? readMarkets(roster, oracle, look)
-      : { markets: [], restrictions: [], due: [], problems: [] },
+      : { markets: [], restrictions: [], due: [], needs: [], problems: [] },
   ]);
 
-  const members = seats.members.map(({ index, signer, suspended }) => ({
+  const members = seats.members.map(({ index, signer, operator, modelHash, suspended }) => ({
     member: index,
     signer,
+    operator,
+    modelHash,
     isSuspended: suspended,
     isModelRetired: !suspended && rosters[index] === null,
     lastRound: lastRounds?.get(signer) ?? null,
     gas: gas[index] ?? null,
   }));
+  const needs = [
+    {
+      purpose: "a score",
+      members: seats.quorum,
+      models: seats.minModels,
+      operators: seats.minOperators,
+    } as const,
+    ...findings.needs,
+  ];
   const round = roster && Number(head.timestamp / roster.roundLength);
   const oldestRound = roster && Number((head.timestamp - roster.maxAge) / roster.roundLength);
 
@@ -107,29 +114,14 @@ export async function readStatus(
     round,
     members,
     ...findings,
+    needs,
     problems: [
       ...listHeadProblems(head, chainId),
-      ...listMemberProblems(members, look, oldestRound),
+      ...listMemberProblems({ members, needs }, oldestRound),
       ...findings.problems,
     ],
   };
 }
-
-export function addNetwork(status: CommitteeStatus, network: NetworkStatus): CommitteeStatus {
-  const count = status.members.filter((one) => isAble(one) && network.connected.includes(one.member)).length;
-  const problems = trueOf([
-    count < status.quorum &&
-      `Only ${count} members that may sign are connected to this node, itself included, and a quorum is ${status.quorum}.`,
-  ]);
-
-  return {
-    ...status,
-    network,
-    problems: [...status.problems.filter((problem) => problem !== GATE_UNHEARD), ...problems],
-  };
-}
-
-const isAble = ({ isSuspended, isModelRetired }: MemberStatus): boolean => !isSuspended && !isModelRetired;
 
 function listHeadProblems({ timestamp }: Block, chainId: number): string[] {
   const age = Math.round(Date.now() / 1_000 - Number(timestamp));
@@ -137,41 +129,6 @@ function listHeadProblems({ timestamp }: Block, chainId: number): string[] {
   return age > HEAD_MAX_AGE_SECONDS && !LOCAL_CHAINS.has(chainId)
     ? [`The endpoint's newest block is ${age} seconds old, so nothing here is known to be true now.`]
     : [];
-}
-
-function listMemberProblems(
-  all: readonly MemberStatus[],
-  { able, seats }: Look,
-  oldestRound: number | null,
-): string[] {
-  if (all.length === 0) return ["The DAO has not configured the committee yet."];
-
-  const { quorum } = seats;
-  const members = all.filter(isAble);
-  const signing = members.filter(
-    ({ lastRound }) => typeof lastRound === "number" && lastRound >= (oldestRound ?? 0),
-  );
-  const lack = explainNoQuorum(able, {
-    members: quorum,
-    models: seats.minModels,
-    operators: seats.minOperators,
-  });
-  const isUnread = members.some(({ lastRound }) => lastRound === null);
-  const hasPayer = members.some(({ gas }) => gas?.paysForFreeze === true);
-
-  return trueOf([
-    lack !== null && `No score can be accepted: ${lack}.`,
-    oldestRound === null && GATE_UNHEARD,
-    oldestRound !== null &&
-      signing.length < quorum &&
-      (isUnread
-        ? "The endpoint does not give the last reports, so it is not known whether a quorum signs."
-        : `Only ${signing.length} of today's members have signed a report that is still fresh, and a quorum is ${quorum}.`),
-    !hasPayer &&
-      (members.some(({ gas }) => gas === null)
-        ? "No gas account is known that could pay for a freeze. The DAO's record names them once it has run npx breakwater members."
-        : "No member's gas account could pay for a freeze."),
-  ]);
 }
 
 async function readGas(
@@ -229,19 +186,20 @@ async function readMarkets(roster: Roster, oracle: Hex, look: Look): Promise<Fin
 
     return limits.filter((limit) => limit.mayBeUsual !== true).map((limit) => `${describeLimit(limit)}.`);
   };
-  const [restrictions, due, obstacles] = await Promise.all([
+  const [restrictions, due, freezes] = await Promise.all([
     orUnknown("The restrictions", readRestrictions()),
     orUnknown("What is due", readDue(markets, oracle, look)),
-    orUnknown("The guardian", listFreezeObstacles(markets, look)),
+    orUnknown("The guardian", readFreezes(markets, look)),
   ]);
 
   return {
     markets,
     restrictions,
+    needs: freezes?.needs ?? [],
     due: due?.map(({ sentence }) => sentence) ?? null,
     problems: [
       ...problems,
-      ...(obstacles ?? []),
+      ...(freezes?.problems ?? []),
       ...(due ?? []).flatMap(({ isBlocked, sentence }) => (isBlocked ? sentence : [])),
     ],
   };
@@ -274,20 +232,26 @@ async function readDue(markets: readonly MarketStatus[], oracle: Hex, { config, 
   });
 }
 
-async function listFreezeObstacles(
+async function readFreezes(
   markets: readonly MarketStatus[],
   { config, ...look }: Look,
-): Promise<string[]> {
+): Promise<Pick<Findings, "needs" | "problems">> {
   const guardian = config.hooks?.guardian ?? config.chain.guardian;
-  if (guardian === undefined) return ["No guardian is known, so nothing says that members could freeze."];
+  if (guardian === undefined)
+    return { needs: [], problems: ["No guardian is known, so nothing says that members could freeze."] };
 
-  const reasons = await Promise.all(markets.map(({ id }) => explainNoFreeze(guardian, id, look)));
-  if (reasons.every((reason) => reason === undefined))
-    return [
-      "No policy lets members freeze anything. If the DAO's proposal still waits, that ends with its execution.",
-    ];
-
-  return markets.flatMap(({ name }, place) =>
-    typeof reasons[place] === "string" ? `Members could not freeze ${name}: ${reasons[place]}.` : [],
+  const terms = await Promise.all(markets.map(({ id }) => readFreezeTerms(guardian, id, look)));
+  const needs = terms.flatMap((one) =>
+    typeof one === "object" ? ({ purpose: "a freeze", ...one } as const) : [],
   );
+  const problems = markets.flatMap(({ name }, place) =>
+    typeof terms[place] === "string" ? `Members could not freeze ${name}: ${terms[place]}.` : [],
+  );
+
+  if (needs.length + problems.length === 0)
+    problems.push(
+      "No policy lets members freeze anything. If the DAO's proposal still waits, that ends with its execution.",
+    );
+
+  return { needs: [...new Map(needs.map((one) => [JSON.stringify(one), one])).values()], problems };
 }

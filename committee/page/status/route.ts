@@ -4,7 +4,8 @@ import type { NodeDeps } from "../../node/parts.ts";
 import type { VisitorAccess } from "../access.ts";
 import { MinuteReading } from "../dashboard/minute-reading.ts";
 import type { Background, Route } from "../listener.ts";
-import { addNetwork, readStatus } from "./read.ts";
+import { addNetwork } from "./members.ts";
+import { readStatus } from "./read.ts";
 import type { CommitteeStatus, NetworkStatus } from "./types.ts";
 
 export interface StatusDeps extends Pick<NodeDeps, "clock" | "log" | "signer" | "wallet">, VisitorAccess {
@@ -13,6 +14,8 @@ export interface StatusDeps extends Pick<NodeDeps, "clock" | "log" | "signer" | 
 }
 
 const HEAD_MS = 15_000;
+/** An older reading is from before this visit, and the next one is under way. */
+const OLDEST_SECONDS = 300;
 
 /** /api/status. The chain is read once a minute, and only while somebody asks. */
 export function openStatus(deps: StatusDeps): Background & { readonly route: Route } {
@@ -33,11 +36,13 @@ export function openStatus(deps: StatusDeps): Background & { readonly route: Rou
 
   return {
     async route() {
-      const { last, hasFailed } = await reading.ask(await rpc.head(AbortSignal.timeout(HEAD_MS)));
+      const head = await rpc.head(AbortSignal.timeout(HEAD_MS));
+      const { last, hasFailed } = await reading.ask(head);
       if (hasFailed) throw new Error("This node cannot read the committee's status now.");
+      if (last === null || Number(head.timestamp) - last.time > OLDEST_SECONDS) return null;
 
       const network = deps.network?.();
-      return last && (network ? addNetwork(last.status, network) : last.status);
+      return network ? addNetwork(last.status, network) : last.status;
     },
     keepUp: () => Promise.resolve(),
     close: () => reading.close(),

@@ -1,9 +1,11 @@
+import type { SignersNeeded } from "../../consensus/quorum/shortage.ts";
 import type { Hex } from "../../lib/hex.ts";
 
 /** What `breakwater status --json` prints, and /api/status serves. Null is unknown. */
 export interface CommitteeStatus {
   readonly block: { readonly number: number; readonly time: number };
   readonly quorum: number;
+  readonly needs: readonly (SignersNeeded & { readonly purpose: "a score" | "a freeze" })[];
   /** Null for a gate without a pool, which has no rounds to miss. */
   readonly round: number | null;
   readonly members: readonly MemberStatus[];
@@ -21,6 +23,8 @@ export interface CommitteeStatus {
 export interface MemberStatus {
   readonly member: number;
   readonly signer: Hex;
+  readonly operator: Hex;
+  readonly modelHash: Hex;
   readonly isSuspended: boolean;
   readonly isModelRetired: boolean;
   /** Of the reports on the chain. "none" is no signature in the last 24 rounds. */

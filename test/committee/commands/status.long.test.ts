@@ -14,12 +14,14 @@ import { withRpc } from "../../../committee/commands/open-rpc.ts";
 import { showStatus } from "../../../committee/commands/status.ts";
 import { loadConfig } from "../../../committee/config.ts";
 import type { Config } from "../../../committee/config.ts";
+import { describeShortage } from "../../../committee/consensus/quorum/shortage.ts";
+import type { SignersNeeded } from "../../../committee/consensus/quorum/shortage.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { applySeats } from "../../../committee/node/seats.ts";
-import { explainNoFreeze } from "../../../committee/page/status/freezes.ts";
-import { addNetwork } from "../../../committee/page/status/read.ts";
-import type { CommitteeStatus } from "../../../committee/page/status/types.ts";
+import { readFreezeTerms } from "../../../committee/page/status/freezes.ts";
+import { addNetwork } from "../../../committee/page/status/members.ts";
+import type { CommitteeStatus, MemberStatus } from "../../../committee/page/status/types.ts";
 import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { AN_EMERGENCY, deployEmergency } from "../../fixtures/deployEmergency.ts";
 
@@ -83,12 +85,11 @@ describe("The commands that read the DAO's record", () => {
         const head = await rpc.head(signal);
         const at = { reader: rpc, multicall: MULTICALL, blockHash: head.hash, signal };
         const seats = await readSeats(lowerHex(await world.suite.committee.getAddress()), at);
-        const able = seats.members.filter(({ suspended }) => !suspended);
         const guardian = lowerHex(await world.suite.guardian.getAddress());
 
         return {
           ...seats,
-          obstacle: await explainNoFreeze(guardian, lowerHex(world.suite.id), { head, at, seats, able }),
+          freeze: await readFreezeTerms(guardian, lowerHex(world.suite.id), { head, at, seats }),
         };
       },
       { chainId: BASE, rpcUrls: [world.url] },
@@ -124,24 +125,53 @@ describe("The commands that read the DAO's record", () => {
       for (const hash of new Set(memberInputs.map(({ modelHash }) => modelHash)))
         await registry.connect(revoker).retire(hash);
 
-      expect(withAllConnected(await look()).join()).to.contain(
-        "it takes 5 members, and suspensions and retired models leave 0",
-      );
+      expect(withAllConnected(await look()).join()).to.contain("it takes 5 members, and they have 0");
     });
 
     it("fails on an endpoint whose newest block is a week old", async () => {
       expect(withAllConnected(await look(7 * 86_400)).join()).to.contain("604800 seconds old");
     });
 
-    it("says so if the policy asks for more signers than are left", async () => {
-      const { guardian, committee, revoker, id, policy, raise } = world.suite;
+    it("asks for a payer and for enough models among the connected members alone", async () => {
+      const status = await look();
+      const network = { connected: [0, 1, 2, 3, 4], assets: [] };
+      const listProblems = (change: (member: MemberStatus) => Partial<MemberStatus>): string =>
+        addNetwork(
+          {
+            ...status,
+            members: status.members.map((one) => (one.member < 5 ? { ...one, ...change(one) } : one)),
+          },
+          network,
+        ).problems.join();
+
+      expect(listProblems(() => ({}))).to.equal("");
+      expect(listProblems(({ gas }) => ({ gas: { ...gas!, paysForFreeze: false } }))).to.contain(
+        "has the gas",
+      );
+      expect(listProblems(() => ({ modelHash: "0x01" }))).to.contain("models, and they have 1");
+    });
+
+    it("finds a set of members enough for a freeze exactly if the guardian takes its order", async () => {
+      const { guardian, id, policy, raise } = world.suite;
       await guardian.setPolicy(id, { ...(await policy()), emergency: { ...AN_EMERGENCY, signers: 6 } });
-      expect((await readCommittee()).obstacle).to.equal(null);
+      const { members, freeze } = await readCommittee();
+      const snapshot = await world.connection.networkHelpers.takeSnapshot();
 
-      for (const member of [5, 6]) await committee.connect(revoker).suspend(member);
+      for (let bits = 0b1111; bits < 2 ** members.length; bits += 4) {
+        const running = members.filter(({ index }) => (bits >> index) % 2 === 1);
+        const isTaken = await raise(
+          {},
+          running.map(({ index }) => index),
+        ).then(
+          () => true,
+          () => false,
+        );
+        await snapshot.restore();
 
-      await expect(raise({}, [0, 1, 2, 3, 4])).to.be.revertedWithCustomError(guardian, "TooFewSigners");
-      expect((await readCommittee()).obstacle).to.contain("it takes 6 members");
+        expect(describeShortage(running, freeze as SignersNeeded) === null, bits.toString(2)).to.equal(
+          isTaken,
+        );
+      }
     });
   });
 

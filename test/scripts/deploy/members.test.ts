@@ -55,13 +55,27 @@ describe("The members of a file of parameters", () => {
 });
 
 describe("The warning of a lost quorum", () => {
-  const seat = (names: string) => names.split("").map((name) => ({ signer: `0x${name}`, modelHash: "0x1" }));
-  const warns = (before: string, after: string, suspended = 0n): boolean =>
-    warnOfLostQuorum([seat(before), 1n, 1n, 1n, suspended], seat(after), 1).length > 0;
+  /** The members a and b run the same model. */
+  const seat = (names: string) =>
+    names
+      .split("")
+      .map((name) => ({ signer: `0x${name}`, operator: name, modelHash: `0x${name.replace("b", "a")}` }));
+  const warns = (before: string, after: string, suspended = 0n, minModels = 1): boolean =>
+    warnOfLostQuorum([seat(before), 1n, 1n, 1n, suspended], {
+      members: seat(after),
+      faults: 1,
+      minModels,
+      minOperators: 1,
+    }).length > 0;
 
   it("counts only members who sign today, and keep their places", () => {
     expect(warns("abcd", "abce")).to.equal(false);
     expect(warns("abcd", "abce", 0b0001n)).to.equal(true);
     expect(warns("abcde", "bcde")).to.equal(true);
+  });
+
+  it("counts their models too", () => {
+    expect(warns("abcd", "abce", 0n, 3)).to.equal(true);
+    expect(warns("abcd", "aecd", 0n, 3)).to.equal(false);
   });
 });

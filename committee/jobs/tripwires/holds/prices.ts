@@ -7,14 +7,12 @@
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Jump } from "../freeze-note.ts";
-import type { WatchPlan } from "../plans.ts";
+import { leastGapOf } from "../gap-limits.ts";
 import type { Seen } from "../readings.ts";
-import { held, isGapRule, lasting, marketOf } from "../rules.ts";
+import { gapOf, held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Reading, Thresholds } from "../rules.ts";
-import { agree } from "../sources.ts";
+import type { Counted } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
-
-type Sources = ReturnType<WatchPlan["sourcesOf"]>;
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
 
@@ -58,22 +56,40 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
   return (reference - nearest) / Math.max(reference, nearest);
 }
 
-/** The feed of the asset's market stands in where nobody has named a source. It may be the very feed that has jumped. */
-const dropEchoes = (series: readonly Seen[], { reference, feeds }: Sources): Seen[] =>
-  series.map(({ others = [], ...reading }) => ({
+/**
+ * W1: a source that may rest on the feed that has jumped can deny the jump, but not confirm it. Of the market's own feed, which
+ * stands in where none is named, the node does not know what it rests on. An exchange rests on the price of what it pays in.
+ */
+function dropEchoes(
+  series: readonly Seen[],
+  watcher: Watcher,
+  asset: Hex,
+  findings: readonly Finding[],
+): Seen[] {
+  const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
+  const limits = watcher.plan.limitsOf(asset);
+  const hasJumped = (token: Hex | undefined): boolean =>
+    findings.some((one) => one.asset === token && one.rule === "price-jump");
+  const isIndependent = ({ source }: Counted): boolean =>
+    exchanges.includes(source)
+      ? !hasJumped(watcher.judgementOf(asset)?.paidIn.get(source))
+      : feeds.includes(source) && !watcher.sharesFeed(asset, source);
+
+  return series.map(({ others = [], ...reading }) => ({
     ...reading,
     others: others.filter(
-      ({ source, price }) =>
-        source !== reference || feeds.includes(source) || !agree(price, reading.price ?? NaN),
+      (one) =>
+        isIndependent(one) || Math.abs(gapOf({ ...reading, others: [one] }, limits)) >= leastGapOf(limits),
     ),
   }));
+}
 
 /** Undefined unless the pool's price has jumped, and no source has worked at about its present level since. */
 function findUncheckedJump(
-  series: readonly Seen[],
+  readSeries: () => readonly Reading[],
   trips: readonly Finding[],
   past: Past,
-  { limits, sources }: { readonly limits: Thresholds; readonly sources: Sources },
+  limits: Thresholds,
 ) {
   const trip = trips.find(
     ({ rule, trip: { market } }) => rule === "price-jump" && market === undefined,
@@ -81,14 +97,15 @@ function findUncheckedJump(
   const { at = NaN, fromPrice } = trip
     ? { at: trip.evidence[0]?.at, fromPrice: trip.expected }
     : (past.jump ?? {});
+  if (fromPrice === undefined) return undefined;
+
+  const series = readSeries();
   const { at: now = 0, price = NaN } = series.at(-1) ?? {};
   // The readings reach back no further, so they could not show that a source has confirmed an older jump.
-  if (fromPrice === undefined || now - at > LONGEST_ERROR_SECONDS) return undefined;
+  if (now - at > LONGEST_ERROR_SECONDS) return undefined;
 
   const isNear = ({ price: then = NaN }: Reading): boolean => Math.max(then / price, price / then) < 1.5;
-  const isChecked = dropEchoes(series, sources).some(
-    (one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)),
-  );
+  const isChecked = series.some((one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)));
   const hasFallen = trip ? trip.found < trip.expected : past.jump?.hasFallen === true;
 
   return isChecked ? undefined : { fromPrice, hasFallen };
@@ -124,7 +141,7 @@ export class PriceVerdicts {
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const jump = findUncheckedJump(series, acting, past, { limits, sources: watcher.plan.sourcesOf(asset) });
+    const jump = findUncheckedJump(() => dropEchoes(series, watcher, asset, findings), acting, past, limits);
     const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
     const errorOf = (one: Reading): number =>
       measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);

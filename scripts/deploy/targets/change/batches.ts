@@ -129,7 +129,7 @@ async function committeeChanges({
     reviewed,
     isSame ? [] : await committee.weights(),
   );
-  const warnings = isSame ? [] : warnOfLostQuorum(await committee.configuration(), members, faults);
+  const warnings = isSame ? [] : warnOfLostQuorum(await committee.configuration(), reviewed);
 
   return {
     later: warnings,

@@ -45,7 +45,7 @@ export function toGateTarget(gate: GateDeployment): Target {
       // Before the first vote everything differs, and that is no news.
       if ((await gate.committee.memberCount()) > 0n) await showDifferences(checkGate(gate));
       const seated = await gate.committee.configuration();
-      warnOfLostQuorum(seated, reviewed.committee.members, reviewed.committee.faults).forEach(print);
+      warnOfLostQuorum(seated, { ...reviewed.committee, minModels: 1 }).forEach(print);
       print(
         `${folder}/deployment.json has the addresses, from which npx breakwater config writes each member's node.json.`,
       );

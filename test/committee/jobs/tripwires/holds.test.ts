@@ -9,6 +9,7 @@ import { createDice } from "../../../simulator/dice.ts";
 import { ASSET } from "./aScriptedPool.ts";
 
 const STAND_IN = "0x02";
+const DEPENDENT = "0x03";
 
 /** The pool's price, and the market's where a source works, for ten minutes unless it says otherwise. */
 interface Stretch {
@@ -28,7 +29,8 @@ function judge(
   const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
   const series: Reading[] = [];
   const watcher = {
-    plan: { limitsOf: () => THRESHOLDS, sourcesOf: () => ({ feeds: [], reference: STAND_IN }) },
+    plan: { limitsOf: () => THRESHOLDS, sourcesOf: () => ({ feeds: ["0x01", DEPENDENT], exchanges: [] }) },
+    sharesFeed: (_: string, source: string) => source === DEPENDENT,
     seriesOf: () => series,
   } as unknown as Watcher;
 
@@ -72,12 +74,13 @@ describe("The verdict on a price, by which members sign holds", () => {
     ]);
   });
 
-  it("L6 lets a named source confirm a collapse, but not the market's own feed, which may be the one that failed", () => {
+  it("L6 lets an independent source confirm a collapse, but none that may rest on the feed that has failed", () => {
     const fall = (source: string): Verdict[] =>
       judge([100, 5, 100].map((price) => ({ price, market: price, source })));
 
     expect(fall("0x01")[1]).to.equal("right");
-    expect(fall(STAND_IN)).to.deep.equal(["right", "too low", "right"]);
+    for (const source of [STAND_IN, DEPENDENT])
+      expect(fall(source)).to.deep.equal(["right", "too low", "right"]);
   });
 
   it("L6 proves nothing by a rule that only alerts", () => {
