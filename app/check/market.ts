@@ -4,7 +4,8 @@ import type { Answer } from "../../committee/page/findings.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 
 /** What the screen shows beside a market's score. */
-export interface ShownMarket extends Pick<MarketState, "members" | "movedBy" | "pool"> {
+export interface ShownMarket extends Pick<MarketState, "members" | "pool"> {
+  readonly movedBy: MarketState["movedBy"];
   /** The round that these are of; null where the node does not say. */
   readonly round: number | null;
 }
@@ -70,7 +71,7 @@ function checkLosses({ pool }: ShownMarket, check: CheckState): Answer | null {
   if (pool === null) return null;
 
   const signed = findExplanation(check)?.pool;
-  if (signed === undefined)
+  if (signed == null)
     return unknown("The node has given no signed explanation for the losses on this page.");
 
   return listLosses(pool) === listLosses(signed)

@@ -68,7 +68,7 @@ export function Score({ market, state, now, player, retry }: MarketProps) {
       {ltv !== null && <StoppedLoans markets={state.markets} />}
       {/* A recording has no signatures. */}
       {player === null && score !== null && (
-        <Check chainId={state.chainId} marketId={market.id} score={score} onOutdated={retry} />
+        <Check chainId={state.chainId} marketId={market.id} score={score} market={{ members: market.members, movedBy: market.movedBy, pool: market.pool, round: state.committee.round?.number ?? null }} onOutdated={retry} />
       )}
     </li>
   );

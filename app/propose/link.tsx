@@ -14,14 +14,6 @@ export interface FilledForm extends Omit<ProposalForm, "governor" | "account"> {
 
 export const EMPTY_FORM: FilledForm = { title: "", text: "", lines: [], calls: "" };
 
-/** An automatic title goes with its line. It names no amount, so it outlasts a change of one. */
-export function changeLines({ titledBy }: FilledForm, lines: readonly string[]): Partial<FilledForm> {
-  const wordsOf = (line: string): string => line.replaceAll(/\s[\d.,\s]*/g, " ");
-  const isStale = titledBy !== undefined && !lines.some((line) => wordsOf(line) === wordsOf(titledBy));
-
-  return isStale ? { lines, title: "", titledBy: undefined } : { lines };
-}
-
 export function encodeForm(filled: FilledForm | SuggestedProposal): string {
   const bytes = Array.from(new TextEncoder().encode(JSON.stringify(filled)), (byte) =>
     String.fromCharCode(byte),

@@ -1,9 +1,10 @@
 import { expect } from "chai";
 import type { Page } from "playwright-core";
 import type { CheckState } from "../../committee/page/check-types.ts";
+import type { MarketState } from "../../committee/page/types.ts";
 import { aCheck } from "./aCheck.ts";
 import { aMarket, aState } from "./aState.ts";
-import { hurry, says, visit } from "./browser.ts";
+import { hurry, says, textOf, visit } from "./browser.ts";
 
 /** Longer than the page waits for news, when it is hurried. */
 const SLOW_MS = 1_200;
@@ -15,7 +16,11 @@ describe("Checking a score in the browser", () => {
     ({ check, scoreBps } = await aCheck());
   });
 
-  const visitWith = (answer: () => CheckState | Promise<CheckState>, test: (page: Page) => Promise<void>) => {
+  const visitWith = (
+    answer: () => CheckState | Promise<CheckState>,
+    test: (page: Page) => Promise<void>,
+    shown: Partial<MarketState> = { members: [] },
+  ) => {
     // The median of five that lie one bps apart, and their deviation from it.
     const score = {
       ...aMarket().score!,
@@ -23,8 +28,11 @@ describe("Checking a score in the browser", () => {
       scoreBps: scoreBps + 2,
       spreadBps: 1,
     };
+    const { committee } = aState();
+    const round = { ...committee.round!, number: check.header.round };
+    const state = aState({ markets: [aMarket({ score, ...shown })], committee: { ...committee, round } });
     const routes = {
-      "/api/state": () => Promise.resolve(aState({ markets: [aMarket({ score })] })),
+      "/api/state": () => Promise.resolve(state),
       "/api/check": () => Promise.resolve(answer()),
     };
     return visit({ path: `markets/${aMarket().id}`, routes, prepare: hurry }, async (page) => {
@@ -67,11 +75,36 @@ describe("Checking a score in the browser", () => {
     );
   });
 
-  it("says why a score cannot be checked", () =>
+  it("finds a node's score and bars that were altered on their way to the page", () => {
+    const attribution = { attributions: [{ group: "market", bps: 100 }] };
+    const explanations = [
+      { marketId: check.marketId, scoreBps, attribution },
+    ] as unknown as CheckState["explanations"];
+    const shown = {
+      members: [{ member: 0, scoreBps: scoreBps + 500 }],
+      movedBy: [{ group: "market", bps: -900 }],
+    };
+
+    return visitWith(
+      () => ({ ...check, explanations }),
+      async (page) => {
+        await says(page, "This page shows another score for node 0 than it signed.", 40_000);
+        await says(page, "The bars on this page are not those of the signed explanation.");
+        await says(page, "The check failed.");
+      },
+      shown,
+    );
+  });
+
+  it("says why a score cannot be checked, and does not call it wrong", () =>
     visitWith(
       () => {
         throw new Error("There is no score to check yet.");
       },
-      (page) => says(page, "There is no score to check yet."),
+      async (page) => {
+        await says(page, "There is no score to check yet.");
+        await says(page, "The score could not be checked");
+        expect(await textOf(page)).not.to.contain("Do not rely");
+      },
     ));
 });

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import type { Page } from "playwright-core";
 import { aPollingPage, anEndedVote } from "../committee/page/aPollingPage.ts";
 import { aState, aVote } from "./aState.ts";
 import { expectUsable, says, stateOf, visit } from "./browser.ts";
@@ -69,6 +70,32 @@ describe("Votes and texts that a poll leaves out", () => {
 describe("A proposer's Markdown", () => {
   const aTable = (columns: number, rows: number): string =>
     `**Terms**\n\n${"|a".repeat(columns)}|\n${"|-".repeat(columns)}|\n${"|b\n".repeat(rows)}`;
+
+  function withDrawnText(text: string, test: (page: Page) => Promise<void>): Promise<void> {
+    const vote = aVote("harmless", { text });
+
+    return visit(
+      { path: `vote/${vote.marketId}`, routes: stateOf(aState({ votes: [vote] })) },
+      async (page) => {
+        await page.getByText("The whole text").click();
+        await says(page, "As it was written");
+        await test(page);
+      },
+    );
+  }
+
+  it("is drawn from the description of a text in JSON", () =>
+    withDrawnText(JSON.stringify({ title: "Caps", description: "Raises:\n\n- BTC\n- ETH" }), async (page) => {
+      expect(await page.locator(".their-words li").allInnerTexts()).to.deep.equal(["BTC", "ETH"]);
+    }));
+
+  it("has a wide table that scrolls, and breaks no number", () =>
+    withDrawnText(`${"|1,200,000".repeat(7)}|\n${"|-".repeat(7)}|\n|b`, async (page) => {
+      const [first, second] = await page.locator(".their-words tr").all();
+
+      expect((await first!.boundingBox())!.height).to.be.closeTo((await second!.boundingBox())!.height, 4);
+      await expectUsable(page);
+    }));
 
   for (const [columns, rows, cells] of [
     [3, 100, 300],

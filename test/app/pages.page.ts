@@ -105,7 +105,7 @@ describe("The pages", () => {
       expect(await page.locator("table").count()).to.equal(0);
       await page.getByText("These figures as tables").click();
       await says(page, "34 % of 212");
-      await says(page, "The committee did worse than always saying 34 %");
+      await says(page, "The committee did worse than each asset's own base rate");
       await says(page, "It expected too few falls.");
       await says(page, "1 of 2 nodes did better than the base rate.");
     });

@@ -8,7 +8,7 @@ import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
 import { Actor } from "./walk/actor.ts";
 import { readPanelClaims } from "./walk/claims.ts";
-import { comparePanel } from "./walk/compare.ts";
+import { comparePanel, compareRestart } from "./walk/compare.ts";
 import { connectContracts } from "./walk/contracts.ts";
 import type { Contracts } from "./walk/contracts.ts";
 import { readFacts } from "./walk/facts.ts";
@@ -29,6 +29,8 @@ const ACTION_MS = 180_000;
 /** How long the pages may take to agree with the chain. A walk that has failed already goes on with less patience. */
 const CATCHING_UP_MS = { first: 90_000, later: 15_000 };
 const LOOK_MS = 500;
+/** A restarted node has looked at some blocks by then, and the tabs have asked it. */
+const RESUMING_MS = 30_000;
 
 /** What the pages still get wrong when their time is over; nothing as soon as they agree with the chain. */
 async function awaitAgreement(tabs: OpenTabs, contracts: Contracts, patienceMs: number): Promise<string[]> {
@@ -76,12 +78,18 @@ async function walk(seed: number, dev: Dev, browser: Browser, contracts: Contrac
     taken.push(step);
     console.log(`      ${taken.length}. ${step.title}`);
 
+    const alerts = await tabs.readAlerts();
     const news = await step.take(actor);
     const ofPanel =
       typeof news === "string"
         ? comparePanel(readPanelClaims(news), step.vote, facts, await readFacts(contracts))
         : [];
     await look(ofPanel.map((contradiction) => `The panel, ${contradiction}`));
+
+    if (step.kind === "restart") {
+      await delay(RESUMING_MS);
+      await look(compareRestart(alerts, await tabs.readAlerts()));
+    }
   }
 
   return [...found];

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
-import { MaxUint256 } from "ethers";
+import { MaxUint256, WeiPerEther, toQuantity } from "ethers";
 import type { Page } from "playwright-core";
-import type { PanelState } from "../../../scripts/dev/panel-types.ts";
+import type { PanelAction, PanelState } from "../../../scripts/dev/panel-types.ts";
 import type { Dev } from "../aDev.ts";
 import { findReserve } from "./contracts.ts";
 import type { Contracts } from "./contracts.ts";
@@ -77,6 +77,27 @@ export class Actor {
     const { deleverager, collateralToken } = this.#contracts;
 
     await (await collateralToken.approve(deleverager, 0)).wait();
+  }
+
+  /** As the DAO's timelock, without its vote. */
+  async lift(symbol: string): Promise<void> {
+    const { provider, timelock, configurator } = this.#contracts;
+    const from = await timelock.getAddress();
+    const { asset } = findReserve(this.#contracts, symbol);
+    const call = await configurator.setReserveFreeze.populateTransaction(asset, false);
+
+    await provider.send("hardhat_impersonateAccount", [from]);
+    await provider.send("hardhat_setBalance", [from, toQuantity(WeiPerEther)]);
+    await provider.waitForTransaction(
+      (await provider.send("eth_sendTransaction", [{ ...call, from }])) as string,
+    );
+  }
+
+  async restartNode(): Promise<void> {
+    const body = JSON.stringify({ action: "restart", node: 0 } satisfies PanelAction);
+    const response = await fetch(`${this.#dev.pageUrl}dev/action`, { method: "POST", body });
+
+    if (!response.ok) throw new Error(`The node was not restarted: ${await response.text()}`);
   }
 
   /** The symbols whose feeds the panel has stuck. */

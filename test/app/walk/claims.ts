@@ -102,6 +102,17 @@ export function readLoanClaims(text: string): LoanClaims {
   };
 }
 
+/** Of one alert. */
+export const readAlertClaims = (text: string) => ({
+  symbol: find(text, /^(?:The alert for|Alert for) (\w+)/, /^(\w+) was frozen/),
+  rule: find(text, /^[^(]*\(([\w-]+),/),
+  begun: find(text, /^[^(]*\([\w-]+, (.+?) UTC/),
+  ended: find(text, /^The alert for \w+ has (ended)/),
+  frozen: find(text, /^\w+ was (frozen)/, /The market is (frozen)/),
+});
+
+export type AlertClaims = ReturnType<typeof readAlertClaims>;
+
 /** Of the panel's news. */
 export const readPanelClaims = (text: string): PanelClaims => ({
   executable: find(text, /This vote (can) be executed now/),

@@ -1,5 +1,5 @@
 // Holds each claim against the chain. A claim that is absent where it must stand is a contradiction too.
-import type { Claim, LoanClaims, MarketClaims, PanelClaims, VoteClaims } from "./claims.ts";
+import type { AlertClaims, Claim, LoanClaims, MarketClaims, PanelClaims, VoteClaims } from "./claims.ts";
 import { findReserve } from "./contracts.ts";
 import type { Contracts } from "./contracts.ts";
 import { findBlockFrom, readMarket } from "./facts.ts";
@@ -118,6 +118,29 @@ export const compareMarket = (claims: MarketClaims, { ltvBps, isFrozen }: Market
   ...check("LTV", claims.ltv, [(ltvBps / 100).toFixed(1)]),
   ...check("freeze", claims.frozen, [isFrozen ? "Frozen" : null]),
 ];
+
+/** An alert need not mention a freeze that it has not caused. */
+export function compareAlert({ symbol, rule, frozen }: AlertClaims, { markets }: Facts): string[] {
+  const isFrozen = markets.some((one) => one.symbol === symbol && one.isFrozen);
+
+  return check(`${symbol ?? "an alert"}, ${rule ?? ""}`, frozen, isFrozen ? ["frozen", null] : [null]);
+}
+
+/** An incident that was open before a restart is still one, with the same beginning. */
+export const compareRestart = (before: readonly AlertClaims[], after: readonly AlertClaims[]): string[] =>
+  before.flatMap(({ symbol, rule, begun, ended }) => {
+    const listBeginnings = (alerts: readonly AlertClaims[]): string =>
+      alerts
+        .flatMap((one) => (one.symbol === symbol && one.rule === rule ? (one.begun ?? "") : []))
+        .toSorted()
+        .join();
+
+    return ended === null && begun !== null
+      ? check(`the beginnings of ${rule ?? ""} on ${symbol ?? ""}`, listBeginnings(after), [
+          listBeginnings(before),
+        ])
+      : [];
+  });
 
 function listProtections({ hasTerms, obstacles, tripwire, health }: LoanFacts): Claim[] {
   if (!hasTerms) return ["not protected"];

@@ -12,6 +12,8 @@ export const KINDS = [
   "move",
   "stick",
   "release",
+  "lift",
+  "restart",
   "write-off",
   "protect",
   "revoke",
@@ -148,6 +150,30 @@ function listPriceChanges({ facts, stuck }: Situation, symbol: string, random: R
   ];
 }
 
+/** Nodes would freeze again at once while the feed is stuck. wstETH is priced by the feed of WETH. */
+function listIncidentSteps({ facts, stuck }: Situation): Choices<Step> {
+  const isSound = (symbol: string): boolean =>
+    !stuck.includes(symbol) && !(symbol === "wstETH" && stuck.includes("WETH"));
+  const liftings = facts.markets
+    .filter(({ symbol, isFrozen }) => isFrozen && isSound(symbol))
+    .map(({ symbol }): [Step, number] => [
+      { kind: "lift", title: `Lift the freeze of ${symbol}`, take: (actor) => actor.lift(symbol) },
+      0.5,
+    ]);
+
+  return [
+    ...liftings,
+    [
+      {
+        kind: "restart",
+        title: "Restart the node that serves the page",
+        take: (actor) => actor.restartNode(),
+      },
+      stuck.length > 0 ? 0.5 : 0,
+    ],
+  ];
+}
+
 function listProtections({ facts: { now, loan } }: Situation): Choices<Step> {
   const protect = (days: number): Step => ({
     kind: "protect",
@@ -178,6 +204,7 @@ export function drawStep(situation: Situation, random: Random): Step {
     ...listExecutions(situation),
     ...listProposals(situation, symbol),
     ...listPriceChanges(situation, symbol, random),
+    ...listIncidentSteps(situation),
     ...listProtections(situation),
   ].filter(([, weight]) => weight > 0);
 

@@ -1,13 +1,15 @@
 import type { Browser, Locator, Page } from "playwright-core";
 import { VISITOR } from "../../../scripts/dev/accounts.ts";
 import {
+  readAlertClaims,
   readLoanClaims,
   readLossClaims,
   readMarketClaims,
   readPoolClaims,
   readVoteClaims,
 } from "./claims.ts";
-import { check, compareLoan, compareMarket, compareTimeline, compareVote } from "./compare.ts";
+import type { AlertClaims } from "./claims.ts";
+import { check, compareAlert, compareLoan, compareMarket, compareTimeline, compareVote } from "./compare.ts";
 import type { Contracts } from "./contracts.ts";
 import type { Facts, VoteFacts } from "./facts.ts";
 import { compareLosses, readLossFacts } from "./losses.ts";
@@ -56,10 +58,20 @@ export class OpenTabs {
       ...(await this.#compareVotePages(facts)),
       ...(await this.#compareMarkets(facts)),
       ...(await this.#compareLoan(facts)),
+      ...label(
+        "The alerts",
+        (await this.readAlerts()).flatMap((alert) => compareAlert(alert, facts)),
+      ),
       ...label("The timeline", await compareActions(await this.#findTab("markets"), this.#contracts)),
       ...label("Record", await compareRecord(await this.#findTab("record"), this.#contracts)),
       ...this.#scriptErrors,
     ];
+  }
+
+  async readAlerts(): Promise<AlertClaims[]> {
+    const page = await this.#findTab("markets");
+
+    return (await page.locator(".incident > p").allInnerTexts()).map(readAlertClaims);
   }
 
   /** Opens the tab at the first call. */

@@ -48,6 +48,16 @@ describe("outcomesOf", () => {
     ]);
   });
 
+  it("gives no credit for knowing that a stablecoin is stable", () => {
+    const volatile = past([6_000, 6_000, null, null], [100, 90, 90, 90]);
+    const stable = past([0, 0, null, null], [1, 1, 1, 1]);
+
+    const { skill } = outcomesOf([volatile, stable]);
+
+    expect(skill?.baseLoss).to.equal(0.125);
+    expect(skill?.brierLoss).to.be.above(0.125);
+  });
+
   it("traces forecasts and falls over time, in periods that grow with the span and have gaps", () => {
     expect(outcomesOf([past([3_000, null, 500], [100, 90, 90, 90, 90])]).course).to.deep.equal({
       periodSeconds: HOUR,

@@ -85,6 +85,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
       lookAfter,
       readCoverage: () => coverageOf("LINK"),
       countEnded: () => [alerts.all.filter(({ isActive }) => !isActive).length, alerts.dropped],
+      readAlerts: () => alerts,
       reopenAlerts: () => (alerts = new Alerts(deps)),
     };
   }
@@ -104,6 +105,40 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
     await quote(leader, 3);
     await lookAfter(12);
     expect((await lookAfter(700)).slice(0, 2)).to.deep.equal([false, undefined]);
+  });
+
+  it("is one incident across a restart, and says that its freeze was lifted also after its end", async () => {
+    const leader = await aFeed();
+    const { lookAfter, readAlerts, reopenAlerts } = await watchWith({
+      follows: leader,
+      rules: { "price-gap": "act" },
+    });
+    const listIncidents = () =>
+      readAlerts()
+        .all.filter(({ rule }) => rule === "price-gap")
+        .map(({ time: begun, isActive, isFrozen, outcome }) => ({ begun, isActive, isFrozen, outcome }));
+    await quote(leader, 0.5);
+    await lookAfter(12);
+    await lookAfter(12);
+    const { pool, asset } = readAlerts().all[0]!;
+    readAlerts().conclude(pool, asset, { kind: "frozen", sentence: "Frozen." });
+    const [frozen] = listIncidents();
+
+    reopenAlerts();
+    await lookAfter(60);
+    expect(frozen).to.include({ isActive: true, isFrozen: true });
+    expect(listIncidents()).to.deep.equal([frozen]);
+
+    await quote(leader, 3);
+    await lookAfter(12);
+    await lookAfter(700);
+    expect(listIncidents()).to.deep.equal([{ ...frozen, isActive: false }]);
+
+    reopenAlerts().conclude(pool, asset, { kind: "lifted", sentence: "Lifted." });
+    reopenAlerts();
+    expect(listIncidents()).to.deep.equal([
+      { ...frozen, isActive: false, isFrozen: false, outcome: "Lifted." },
+    ]);
   });
 
   it("stands from a node's start if it should follow the dollar, and peers can check that", async () => {
