@@ -35,7 +35,7 @@ function drawPair(open: Token, children: readonly ComponentChild[]): ComponentCh
   if (open.type === "heading_open") return h("p", null, h("b", null, children));
   if (open.tag === "table")
     return (
-      <div class="wide" role="group" aria-label="A table of the proposer" tabIndex={0}>
+      <div class="table-frame" role="group" aria-label="A table of the proposer" tabIndex={0}>
         <table>{children}</table>
       </div>
     );

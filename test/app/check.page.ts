@@ -76,7 +76,11 @@ describe("Checking a score in the browser", () => {
   });
 
   it("finds a node's score and bars that were altered on their way to the page", () => {
-    const attribution = { attributions: [{ group: "market", bps: 100 }] };
+    const attribution = {
+      scoreBps,
+      baselineBps: scoreBps - 100,
+      attributions: [{ group: "market", bps: 100 }],
+    };
     const explanations = [
       { marketId: check.marketId, scoreBps, attribution },
     ] as unknown as CheckState["explanations"];

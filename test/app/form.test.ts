@@ -37,7 +37,7 @@ describe("The form for a proposal", () => {
   });
 
   it("names an amount with a space as what is wrong with its line", () => {
-    expect(() => parseWishes(`pay 1 000 USDC to ${VAULT}`)).to.throw(
+    expect(() => parseWishes(`pay 1 000 USDC to ${VAULT}`, String, null)).to.throw(
       'has "1 000": write a number',
     );
   });

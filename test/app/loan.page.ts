@@ -93,7 +93,7 @@ describe("Is my loan safe?", () => {
     visit({ path: "loan", routes: routesOf(aBorrower) }, async (page) => {
       await page.getByLabel("Borrower's address").fill("alice.eth");
       await page.keyboard.press("Enter");
-      await says(page, "That is no address.");
+      await says(page, "The borrower must be an address");
       await page.getByLabel("Borrower's address").fill(` ${BORROWER} `);
       await page.keyboard.press("Enter");
 

@@ -22,7 +22,7 @@ describe("The votes that a proposal needs", () => {
     "high risk": [DRAIN, `${RAISED} its risk class is Strict: it lets 60.4 % of the treasury's value leave.`],
     "a class that the newest findings do not explain": [
       withRisk(DRAIN, { class: "Elevated" }),
-      `${RAISED} its risk class is Elevated when its class was fixed.`,
+      `${RAISED} its risk class was fixed as Elevated.`,
     ],
     "a finding about the votes": [
       { ...DRAIN, why: ["one voter cast all votes"] },

@@ -196,11 +196,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
     expect(await lookAfter(12), "a gap of 10 % is left").to.deep.equal([false, true, 3.6]);
 
     await quote(feed, 3.8);
-    expect(await lookAfter(12), "a gap of 5 % trips no rule").to.deep.equal([
-      undefined,
-      undefined,
-      undefined,
-    ]);
+    expect(await lookAfter(12), "a gap of 5 % trips no rule").to.deep.equal([false, undefined, undefined]);
     expect(reopenAlerts().all).to.deep.equal([]);
   });
 
