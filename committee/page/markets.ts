@@ -111,6 +111,7 @@ export async function readMarkets(
       ...(attribution
         ? { movedBy: attribution.attributions.toSorted((a, b) => Math.abs(b.bps) - Math.abs(a.bps)) }
         : {}),
+      ...(attribution && { baselineBps: attribution.baselineBps }),
       priceUsd: answer === undefined || decimals === null ? null : toPrice(answer, Number(decimals)),
       ...limitsOf(preview, policy, baselines?.[0]),
       ...alarmOf(policy, guard),

@@ -180,6 +180,8 @@ export interface MarketState {
   readonly members: readonly { readonly member: number; readonly scoreBps: number | null }[];
   /** What moved this node's own score of a price away from that of a calm day, the most first. */
   readonly movedBy?: readonly { readonly group: string; readonly bps: number }[];
+  /** This node's own score of that calm day. Set together with `movedBy`. */
+  readonly baselineBps?: number;
   readonly priceUsd: number | null;
   /** Most that a new loan may be, of its collateral's value, now and in calm; null where neither a steward nor an Aave pool tells. */
   readonly ltv: { readonly nowBps: number; readonly calmBps: number } | null;

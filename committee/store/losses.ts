@@ -42,8 +42,9 @@ interface LossFilter {
   readonly pool?: string | undefined;
   readonly asset?: string | undefined;
   readonly from?: number | undefined;
-  /** Of the hour's newest loss. */
+  /** Of a loss, or of an hour's newest one. */
   readonly before?: string | undefined;
+  readonly hour?: number | undefined;
   readonly kinds?: readonly LossKind[];
 }
 
@@ -85,11 +86,24 @@ export class LossTable {
     }));
   }
 
+  /** The newest first. */
+  list(filter: LossFilter, limit: number): StoredLoss[] {
+    const sql = `SELECT id, pool, kind, block, time, tx AS txHash, assets, unit, amount, cost FROM timeline_losses
+      WHERE id IN (SELECT value FROM json_each(?)) AND time >= ? ORDER BY id DESC`;
+
+    return this.#query(sql, JSON.stringify(this.#find("id", filter, limit)), filter.from ?? 0).map((row) => ({
+      ...(row as unknown as StoredLoss),
+      block: Number(row["block"]),
+      time: Number(row["time"]),
+      assets: JSON.parse(row["assets"] as string) as StoredLoss["assets"],
+    }));
+  }
+
   /** The newest hours first, each with the id, block and time of its newest loss. */
   listHours(filter: LossFilter, limit: number): LossHour[] {
     const { pool, asset = "", from = 0, before = "~", kinds = KINDS } = filter;
     // The hour of `before` itself may be too new.
-    const hours = this.#findHours(filter, limit + 1);
+    const hours = this.#find("hour", filter, limit + 1).map(Number);
 
     const sql = `SELECT max(id) AS id, pool, kind, block, time, hour, unit, json_group_array(DISTINCT assets) AS assets,
         count(*) AS count, count(*) - count(amount) AS unvalued, total(amount) AS amount, total(cost) AS cost
@@ -129,8 +143,9 @@ export class LossTable {
     return this.#query(sql, id)[0] as ReturnType<LossTable["findRepayment"]>;
   }
 
-  /** The newest hours with a loss that the filter matches. It looks at no older ones. */
-  #findHours({ pool, asset, from = 0, before = "~", kinds = KINDS }: LossFilter, limit: number): number[] {
+  /** The ids or the hours of the newest losses that the filter matches. It looks at no older hours. */
+  #find(column: "id" | "hour", filter: LossFilter, limit: number): string[] {
+    const { pool, asset, hour, from = 0, before = "~", kinds = KINDS } = filter;
     const [newest] = this.#query(
       "SELECT hour FROM timeline_losses WHERE id < ? ORDER BY id DESC LIMIT 1",
       before,
@@ -138,18 +153,19 @@ export class LossTable {
     if (newest === undefined) return [];
 
     const table = asset === undefined ? "timeline_losses" : "timeline_loss_assets";
-    const sql = `SELECT DISTINCT hour FROM ${table} INDEXED BY ${table}_${pool === undefined ? "hours" : "pools"}
+    const sql = `SELECT DISTINCT ${column} FROM ${table} INDEXED BY ${table}_${pool === undefined ? "hours" : "pools"}
       WHERE hour > ?3 AND hour <= ?4 AND kind IN (SELECT value FROM json_each(?5))
         ${pool === undefined ? "" : "AND pool = ?1"} ${asset === undefined ? "" : "AND asset = ?2"}
-      ORDER BY hour DESC LIMIT ?6`;
+        ${column === "id" ? "AND id < ?6 ORDER BY hour DESC, id DESC" : "ORDER BY hour DESC"} LIMIT ?7`;
     const values = [
       pool ?? null,
       asset ?? null,
-      from - HOUR_S,
-      Number(newest["hour"]),
+      (hour ?? from) - HOUR_S,
+      hour ?? Number(newest["hour"]),
       JSON.stringify(kinds),
+      before,
     ];
 
-    return this.#query(sql, ...values, limit).map(({ hour }) => Number(hour));
+    return this.#query(sql, ...values, limit).map((row) => String(row[column]));
   }
 }

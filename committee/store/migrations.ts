@@ -94,6 +94,22 @@ const REPACK_DEFLATED_TEXTS = `
   UPDATE grounds SET json = repack(json) WHERE substr(json, 1, 4) != ${ZSTANDARD_MAGIC};
   UPDATE past SET json = repack(json) WHERE substr(json, 1, 4) != ${ZSTANDARD_MAGIC};`;
 
+/** A write-off named only its debt. An id begins with the block and the log's index, and a liquidation's last asset is its debt. */
+const ADD_COLLATERAL_TO_WRITE_OFFS = `
+  UPDATE timeline_losses AS lost SET assets = (
+    SELECT json_group_array(json(value)) FROM (
+      SELECT value FROM json_each((
+        SELECT json_remove(sale.assets, '$[#-1]') FROM timeline_losses AS sale
+        WHERE sale.block = lost.block AND sale.tx = lost.tx AND sale.pool = lost.pool AND sale.kind = 'liquidation'
+          AND sale.id >= substr(lost.id, 1, 19)
+        ORDER BY sale.id LIMIT 1
+      ))
+      UNION SELECT value FROM json_each(lost.assets)
+    )
+  ) WHERE kind = 'write-off';
+  DELETE FROM timeline_loss_assets WHERE kind = 'write-off';
+  ${INDEX_LOSS_ASSETS} WHERE kind = 'write-off';`;
+
 /** One entry per version of the schema. An entry that has been released never changes. */
 const MIGRATIONS: readonly string[] = [
   `CREATE TABLE signed (
@@ -166,6 +182,7 @@ const MIGRATIONS: readonly string[] = [
     COMPLETE_FREEZE_NOTES,
     REPACK_DEFLATED_TEXTS,
   ].join(""),
+  ADD_COLLATERAL_TO_WRITE_OFFS,
 ];
 
 export const STORE_VERSION = MIGRATIONS.length;

@@ -31,10 +31,16 @@ export class MinuteReading<Figures> {
     this.#read = read;
   }
 
-  async ask(head: Block): Promise<Reading<Figures>> {
+  /** Of the latest attempt, which may still be running. */
+  get blockNumber(): bigint {
+    return this.#attempt?.block.number ?? 0n;
+  }
+
+  /** @param notBefore A reading of an older block is due at once, so that two readings keep in step. */
+  async ask(head: Block, notBefore = 0n): Promise<Reading<Figures>> {
     this.#unvisitedTimer?.refresh();
 
-    if (this.#isDue(head)) {
+    if (this.#isDue(head, notBefore)) {
       this.#running = this.#update(head).finally(() => (this.#running = null));
 
       const wait = Promise.race([this.#running, delay(PATIENCE_MS, undefined, { ref: false })]);
@@ -52,11 +58,13 @@ export class MinuteReading<Figures> {
   }
 
   /** A test chain's clock can jump or stand still, so a minute of either clock counts. */
-  #isDue(head: Block): boolean {
+  #isDue(head: Block, notBefore: bigint): boolean {
     if (this.#running !== null || this.#stop.signal.aborted) return false;
     if (this.#attempt === null) return true;
 
     const { block, startedAtMs } = this.#attempt;
+    if (block.number < notBefore && notBefore <= head.number) return true;
+
     return (
       head.timestamp - block.timestamp >= MINUTE_S || this.#clock.now() - startedAtMs >= MINUTE_S * 1_000
     );

@@ -169,7 +169,7 @@ function followPool(
       title: PROTOCOLS[protocol].words.title,
       // The totals may need a price that comes with the loans.
       loans: await loans.ask(head),
-      totals: await totals.ask(head),
+      totals: await totals.ask(head, loans.blockNumber),
     }),
     close: () => Promise.all([loans.close(), totals.close()]),
   };

@@ -3,6 +3,7 @@ import { formatRow } from "../../lib/csv.ts";
 import type { Cell } from "../../lib/csv.ts";
 import { redact } from "../../lib/secrets.ts";
 import type { TimelineFilter } from "../../store/timeline.ts";
+import { listSingleLosses } from "./loss-entries.ts";
 import { listEntries } from "./rows.ts";
 import type { Tables } from "./rows.ts";
 import type { TimelineEntry } from "./types.ts";
@@ -42,7 +43,7 @@ export async function* writeCsv(tables: Tables, filter: TimelineFilter): AsyncGe
     turn = turn.then(() => nextTurn());
     await turn;
 
-    const entries = listEntries(tables, { ...filter, before }, ROWS_AT_ONCE);
+    const entries = listEntries(tables, { ...filter, before }, ROWS_AT_ONCE, listSingleLosses);
     yield redact(entries.map(formatLine).join(""));
     before = entries[ROWS_AT_ONCE - 1]?.id;
   } while (before !== undefined);

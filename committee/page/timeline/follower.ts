@@ -83,7 +83,7 @@ export class TimelineFollower {
 
   async visit(
     markets: readonly ScoredMarket[],
-  ): Promise<Pick<TimelineState, "completeSince" | "restrictions" | "losses" | "funds">> {
+  ): Promise<Pick<TimelineState, "completeSince" | "block" | "restrictions" | "losses" | "funds">> {
     this.#visitedAt = this.#deps.clock.now();
     this.#markets = markets;
 
@@ -103,7 +103,10 @@ export class TimelineFollower {
 
     return {
       completeSince,
-      ...(completeSince !== null && { losses: this.#summarizeLosses(completeSince) }),
+      ...(completeSince !== null && {
+        block: Number(this.#newest.value?.number),
+        losses: this.#summarizeLosses(completeSince),
+      }),
       restrictions:
         limits !== null && this.#isRecent(limits.block)
           ? listRestrictions(limits.all, this.#tables, this.#votes, unbrokenFrom)

@@ -89,6 +89,7 @@ async function readGate(
     const ending = `They resume at ${perDay(rate)} once ${score} is below ${percent(Number(policy.exit))} for ${countRounds(dwell)}, with no flag on the score.`;
     return {
       ...describe(`are suspended${despite}`, true, ending + progress + unscored),
+      restriction: "suspended",
       setting: nameSetting(address, address, "suspended"),
     };
   }
@@ -104,6 +105,7 @@ async function readGate(
 
     return {
       ...describe(`are stopped${despite}`, true, "Only the DAO can resume them."),
+      restriction: "stopped",
       setting,
       proposal: { title: `Resume the ${name}`, lines: [line] },
     };
@@ -191,7 +193,7 @@ async function readEdge(address: Hex, edgeId: Hex, tables: Tables, deps: FundDep
     title: `The treasury has ${formatTokens(from.assets, token)} in ${from.name}, and ${formatTokens(refuge.assets, token)} in the refuge ${refuge.name}`,
     isUnusual: isInRefuge || troubles.length > 0,
     ending: `${troubles.length === 0 ? rule : [...troubles.map(sentence), ...advice].join(" ")} At most ${formatTokens(dailyCap, token)} move a day.`,
-    ...(isInRefuge && { setting: nameSetting(address, edgeId, "moved") }),
+    ...(isInRefuge && { restriction: "moved", setting: nameSetting(address, edgeId, "moved") }),
     ...(proposal && { proposal }),
   };
 }
@@ -212,6 +214,7 @@ export async function readFunds(
       kind,
       title: `This node could not read ${subject}`,
       isUnusual: true,
+      isUnread: true,
       ending: "",
     }));
 

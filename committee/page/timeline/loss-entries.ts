@@ -1,6 +1,6 @@
 // What the timeline and the tab Markets say of the stored losses.
 import type { Hex } from "../../lib/hex.ts";
-import type { LossHour, LossKind, LossTable } from "../../store/losses.ts";
+import type { LossHour, LossKind, LossTable, StoredLoss } from "../../store/losses.ts";
 import type { TimelineFilter } from "../../store/timeline.ts";
 import type { LossSum, NamedAsset, PoolLosses, TimelineEntry } from "./types.ts";
 import { formatAmount } from "./words.ts";
@@ -9,6 +9,8 @@ import { formatAmount } from "./words.ts";
 export const LOSS_SECONDS = 30 * 86_400;
 const DAY_S = 86_400;
 const MOST_HOURS = 24;
+/** Early repayments have entries of their own. */
+const LISTED_KINDS = ["liquidation", "write-off"] as const;
 
 export function formatValue(value: number, unit: string | null): string {
   if (unit !== null) return `${formatAmount(value)} ${unit}`;
@@ -30,10 +32,50 @@ function describeHour({ kind, count, unvalued, amount, cost, unit }: LossHour): 
   return isUnknown ? `${lead}.` : `${lead}, for ${debt}. That cost borrowers ${formatValue(cost, unit)}.`;
 }
 
-/** One entry for each hour's liquidations, and one for its write-offs. Early repayments have entries of their own. */
-export function listLossEntries(table: LossTable, filter: TimelineFilter, limit: number): TimelineEntry[] {
-  return table.listHours({ ...filter, kinds: ["liquidation", "write-off"] }, limit).map((hour) => {
-    const { id, time, block, count, unvalued, unit } = hour;
+function describeLoss({ kind, amount, cost, unit }: StoredLoss): string {
+  if (amount === null || cost === null)
+    return kind === "write-off" ? "Debt may have been written off." : "Liquidated a loan.";
+
+  const debt = `${formatValue(amount, unit)} of debt`;
+  return kind === "write-off"
+    ? `Wrote off ${debt}.`
+    : `Liquidated ${debt}. That cost the borrower ${formatValue(cost, unit)}.`;
+}
+
+const placeEntry = ({
+  id,
+  time,
+  block,
+  kind,
+  pool,
+  assets,
+}: StoredLoss | LossHour): Omit<TimelineEntry, "txHash" | "action" | "reason"> => ({
+  id,
+  time,
+  block,
+  kind: kind === "write-off" ? "write-off" : "liquidation",
+  by: kind === "write-off" ? "pool" : "liquidator",
+  pool: pool as Hex,
+  assets: assets as readonly NamedAsset[],
+});
+
+/** One entry for each liquidation and each write-off. */
+export const listSingleLosses = (
+  table: LossTable,
+  filter: TimelineFilter & { readonly hour?: number },
+  limit: number,
+): TimelineEntry[] =>
+  table.list({ ...filter, kinds: LISTED_KINDS }, limit).map((loss) => ({
+    ...placeEntry(loss),
+    txHash: loss.txHash as Hex,
+    action: describeLoss(loss),
+    reason: loss.amount === null ? "Its amount could not be read." : "",
+  }));
+
+/** One entry for each hour's liquidations, and one for its write-offs. */
+export function listHourlyLosses(table: LossTable, filter: TimelineFilter, limit: number): TimelineEntry[] {
+  return table.listHours({ ...filter, kinds: LISTED_KINDS }, limit).map((hour) => {
+    const { count, unvalued, unit } = hour;
     const { txHash = null, amount = null } = table.findLargest(hour, filter.asset) ?? {};
     const reasons = [
       unvalued > 0 ? `The amount of ${count === 1 ? "it" : `${unvalued} of them`} could not be read.` : [],
@@ -43,16 +85,11 @@ export function listLossEntries(table: LossTable, filter: TimelineFilter, limit:
     ];
 
     return {
-      id,
-      time,
-      block,
+      ...placeEntry(hour),
       txHash: txHash as Hex | null,
-      kind: hour.kind === "write-off" ? "write-off" : "liquidation",
-      by: hour.kind === "write-off" ? "pool" : "liquidator",
-      pool: hour.pool as Hex,
-      assets: hour.assets as readonly NamedAsset[],
       action: describeHour(hour),
       reason: reasons.flat().join(" "),
+      ...(count > 1 && { folded: { hour: hour.hour, count } }),
     };
   });
 }

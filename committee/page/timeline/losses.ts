@@ -120,6 +120,19 @@ function identify({ kind, log }: LoggedLoss, pool: Hex): string {
   return makeId(Number(log.blockNumber), Number(log.logIndex), hash);
 }
 
+/** A write-off belongs to the collateral too. Its event is that of the liquidation which leaves it, or comes before that. */
+function listTaken(loss: LoggedLoss, all: readonly LoggedLoss[]): readonly Amount[] {
+  if (loss.kind !== "write-off") return loss.taken;
+
+  const liquidation = all.find(
+    ({ kind, log }) =>
+      kind === "liquidation" &&
+      log.transactionHash === loss.log.transactionHash &&
+      Number(log.logIndex) >= Number(loss.log.logIndex),
+  );
+  return liquidation?.taken ?? [];
+}
+
 /** In dollars, or in the lent token where the pool's prices may count in that. */
 async function value(
   losses: readonly LoggedLoss[],
@@ -135,8 +148,8 @@ async function value(
   const lent = countsInUsd ? undefined : listings?.lent;
   const unit = lent === undefined ? null : (await lookups.name(pool, lent, at)).name;
 
-  const listAssets = ({ debt, taken }: LoggedLoss): Hex[] => [
-    ...new Set([...taken, debt].map(({ asset }) => asset)),
+  const listAssets = (loss: LoggedLoss): Hex[] => [
+    ...new Set([...listTaken(loss, losses), loss.debt].map(({ asset }) => asset)),
   ];
   const used = new Set(losses.flatMap(listAssets));
   const priced = listings?.assets.filter(({ asset }) => used.has(asset)) ?? [];

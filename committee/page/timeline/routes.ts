@@ -7,7 +7,9 @@ import { recordAlerts } from "./alerts.ts";
 import { writeCsv } from "./csv.ts";
 import { TimelineFollower } from "./follower.ts";
 import type { FollowerDeps } from "./follower.ts";
+import { listSingleLosses } from "./loss-entries.ts";
 import { ID_PATTERN, listEntries } from "./rows.ts";
+import type { Tables } from "./rows.ts";
 import type { ScoredMarket } from "./sources.ts";
 import type { TimelineState } from "./types.ts";
 
@@ -27,6 +29,7 @@ export interface Timeline extends Background {
 
 const USUAL_LIMIT = 20;
 const ADDRESS = /^0x[\da-f]{40}$/;
+const TIME = /^\d{1,11}$/;
 const UP_TO_2000 = /^(?:[1-9]\d{0,2}|1\d{3}|2000)$/;
 
 export function openTimeline(deps: TimelineDeps): Timeline {
@@ -45,9 +48,14 @@ export function openTimeline(deps: TimelineDeps): Timeline {
   const readPage = async (query: URLSearchParams): Promise<TimelineState> => {
     const filter = parseFilter(query);
     const limit = Number(parse(query, "limit", UP_TO_2000, "a whole number from 1 to 2000") ?? USUAL_LIMIT);
+    const hour = parse(query, "hour", TIME, "a time in unix seconds");
     const standing = await visit();
 
-    const found = listEntries(store.openTimeline(), filter, limit + 1);
+    const tables: Tables = store.openTimeline();
+    const found =
+      hour === undefined
+        ? listEntries(tables, filter, limit + 1)
+        : listSingleLosses(tables.losses, { ...filter, hour: Number(hour) }, limit + 1);
     const next = found.length > limit ? found[limit - 1]?.id : undefined;
 
     return { entries: found.slice(0, limit), ...(next !== undefined && { next }), ...standing };
@@ -73,7 +81,7 @@ export function openTimeline(deps: TimelineDeps): Timeline {
 const parseFilter = (query: URLSearchParams): TimelineFilter => ({
   asset: parse(query, "asset", ADDRESS, "an address"),
   pool: parse(query, "pool", ADDRESS, "an address"),
-  from: Number(parse(query, "from", /^\d{1,11}$/, "a time in unix seconds") ?? 0),
+  from: Number(parse(query, "from", TIME, "a time in unix seconds") ?? 0),
   before: parse(query, "before", ID_PATTERN, 'the "next" of an earlier answer'),
 });
 

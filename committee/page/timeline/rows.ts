@@ -1,6 +1,6 @@
 import type { Hex } from "../../lib/hex.ts";
 import type { TimelineFilter, TimelineRow, TimelineTables } from "../../store/timeline.ts";
-import { formatValue, listLossEntries } from "./loss-entries.ts";
+import { formatValue, listHourlyLosses } from "./loss-entries.ts";
 import type { TimelineEntry } from "./types.ts";
 
 export type Tables = TimelineTables<TimelineEntry>;
@@ -15,9 +15,14 @@ export const makeId = (block: number, place: number, hash: string): string =>
 export const nameSetting = (pool: Hex, asset: Hex, setting: string): string => `${pool} ${asset} ${setting}`;
 
 /** The newest first. */
-export function listEntries(tables: Tables, filter: TimelineFilter, limit: number): TimelineEntry[] {
+export function listEntries(
+  tables: Tables,
+  filter: TimelineFilter,
+  limit: number,
+  listLosses = listHourlyLosses,
+): TimelineEntry[] {
   const actions = tables.list(filter, limit).map((entry) => addCost(fillLtv(entry, tables, filter), tables));
-  const all = [...actions, ...listLossEntries(tables.losses, filter, limit)].sort((a, b) =>
+  const all = [...actions, ...listLosses(tables.losses, filter, limit)].sort((a, b) =>
     b.id.localeCompare(a.id, "en"),
   );
 

@@ -8,6 +8,8 @@ export interface TimelineState {
   readonly next?: string;
   /** From when the timeline is complete; null while it is behind the chain. */
   readonly completeSince: number | null;
+  /** Up to which the entries and the losses are read. Set together with `completeSince`. */
+  readonly block?: number;
   /** All that are in force, whatever the filter. Null if they could not be read. */
   readonly restrictions: readonly Restriction[] | null;
   /** Whatever the filter, and only while `completeSince` is set. A pool whose protocol does not tell them is left out. */
@@ -22,6 +24,9 @@ export interface FundState {
   readonly title: string;
   /** False while the rewards flow, or the funds lie in their normal vault and could move. */
   readonly isUnusual: boolean;
+  /** Set while the rewards are held back, or funds lie in the refuge. */
+  readonly restriction?: "suspended" | "stopped" | "moved";
+  readonly isUnread?: true;
   /** Set for a suspension, a stop and a move. Null if the timeline does not have it. */
   readonly cause?: TimelineEntry | null;
   /** What changes this state, in a sentence or two. */
@@ -116,6 +121,8 @@ export interface TimelineEntry {
   /** Short sentences, such as "Lowered the LTV of WETH from 80.0 % to 79.3 %." and "Its fall risk was 22.9 %." */
   readonly action: string;
   readonly reason: string;
+  /** Set where it sums several liquidations or write-offs. The parameter `hour` lists them. */
+  readonly folded?: { readonly hour: number; readonly count: number };
   /** Set on every entry that changed the LTV of its first asset, unless the filter names another. The former value is null if it is not known. */
   readonly ltv?: { readonly fromBps: number | null; readonly toBps: number };
 }

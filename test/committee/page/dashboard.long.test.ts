@@ -151,6 +151,17 @@ for (const protocol of PROTOCOLS) {
       expect((await read()).loans).to.deep.equal({ last: loans.last, hasFailed: true });
     });
 
+    it("reads the totals at the block of the loans, although it has read them a moment before", async () => {
+      const { ask, keepUp } = aDashboard(market);
+      await keepUp();
+      await market.pass(12);
+
+      await eventually("both are of one block", async () => {
+        const { loans, totals } = await ask();
+        return loans.last !== null && loans.last.block === totals.last?.block;
+      });
+    });
+
     it("begins with the rounds' book, and leaves that book as it was", async () => {
       await market.connection.networkHelpers.mine(200);
       const rounds = market.startNode();

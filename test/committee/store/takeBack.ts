@@ -15,7 +15,8 @@ export function takeBack(file: string, version: number, change?: (db: DatabaseSy
   db.prepare("ATTACH ? AS newest").run(file);
   for (const table of listNames("SELECT name FROM main.sqlite_schema WHERE type = 'table'")) {
     const columns = listNames(`SELECT name FROM pragma_table_info('${table}', 'main')`).join();
-    db.exec(`INSERT INTO main.${table} SELECT ${columns} FROM newest.${table}`);
+    // A trigger may have written a row already.
+    db.exec(`INSERT OR IGNORE INTO main.${table} SELECT ${columns} FROM newest.${table}`);
   }
 
   change?.(db);

@@ -96,6 +96,25 @@ describe("The timeline's write-offs", function () {
       await timeline.close();
     });
 
+  for (const [name, way] of [
+    ["aave", DEFICIT],
+    ["metaMorpho", "a liquidation with bad debt"],
+  ] as const)
+    it(`of ${name} are listed under each asset of their liquidation`, async () => {
+      const { connection, pools, lose } = await aBadLoan(name);
+      await lose(way);
+
+      const timeline = await aTimelineReader(connection, { pools });
+      const { assets } = (await timeline.read()).entries.find(({ kind }) => kind === "liquidation")!;
+      const filtered = await Promise.all(assets.map(({ asset }) => timeline.ask(`asset=${asset}`)));
+      await timeline.close();
+
+      expect(filtered.map(({ entries }) => entries.some(({ kind }) => kind === "write-off"))).to.deep.equal([
+        true,
+        true,
+      ]);
+    });
+
   it("are read back where the store has gone on without them", async () => {
     const { connection, lose, readWriteOffs } = await aBadLoan("aave");
     const file = join(mkdtempSync(join(tmpdir(), "breakwater-losses-")), "node.sqlite");

@@ -11,9 +11,11 @@ import { recordAlerts } from "../../../../committee/page/timeline/alerts.ts";
 import { openTimeline } from "../../../../committee/page/timeline/routes.ts";
 import type { TimelineDeps } from "../../../../committee/page/timeline/routes.ts";
 import type { TimelineState } from "../../../../committee/page/timeline/types.ts";
+import type { LossKind } from "../../../../committee/store/losses.ts";
 import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
 import type { Store } from "../../../../committee/store/sqlite.ts";
 import { makeId } from "../../../../committee/page/timeline/rows.ts";
+import { takeBack } from "../../store/takeBack.ts";
 
 const addressOf = (index: number) => lowerHex(toBeHex(index, 20));
 
@@ -126,6 +128,80 @@ describe("The timeline's routes", function () {
       reason: "The amount of 1 of them could not be read. The transaction has the largest, of USD 300.",
     });
     expect((await read(`?asset=${addressOf(2)}`)).entries).to.deep.equal([]);
+
+    const { hour, count } = first.entries[1]!.folded!;
+    const { entries } = await read(`?hour=${hour}`);
+    expect([count, entries.map(({ txHash }) => Number(txHash))]).to.deep.equal([3, [26, 25, 24]]);
+    expect(entries.map(({ action, reason }) => action + reason).slice(0, 2)).to.deep.equal([
+      "Liquidated a loan.Its amount could not be read.",
+      "Liquidated USD 300 of debt. That cost the borrower USD 15.",
+    ]);
+  });
+
+  it("has every liquidation and write-off in the CSV once, with its own transaction", async () => {
+    const losses = Array.from({ length: 900 }, (_, block) => ({
+      id: makeId(block, 0, ZeroHash),
+      pool: addressOf(99),
+      kind: block % 7 === 0 ? ("write-off" as const) : ("liquidation" as const),
+      block,
+      time: block * 12,
+      txHash: toBeHex(block, 32),
+      assets: [{ asset: addressOf(1 + (block % 2)), name: "TOKEN" }],
+      unit: null,
+      amount: 100,
+      cost: 5,
+    }));
+    store.openTimeline().losses.add(losses);
+
+    const listHashes = async (query: string) =>
+      (await (await get(`.csv?${query}`)).text()).match(/0x\w{64}/g);
+    const hashes = losses.map(({ txHash }) => txHash).reverse();
+
+    expect(await listHashes("")).to.deep.equal(hashes);
+    expect(await listHashes("from=1200")).to.deep.equal(hashes.slice(0, 800));
+    expect(await listHashes(`pool=${addressOf(99)}&asset=${addressOf(2)}`)).to.deep.equal(
+      hashes.filter((hash) => Number(hash) % 2 === 1),
+    );
+  });
+
+  it("lists a write-off that an earlier release has stored under its collateral too", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "timeline-"));
+    const file = join(folder, "store.db");
+    const aLoss = (place: number, kind: LossKind, assets: readonly number[]) => ({
+      id: makeId(1, place, ZeroHash),
+      pool: addressOf(99),
+      kind,
+      block: 1,
+      time: 12,
+      txHash: ZeroHash,
+      assets: assets.map((index) => ({ asset: addressOf(index), name: `TOKEN-${index}` })),
+      unit: null,
+      amount: 100 + place,
+      cost: 0,
+    });
+
+    store = openSqliteStore(file);
+    store
+      .openTimeline()
+      .losses.add([
+        aLoss(0, "liquidation", [1, 3]),
+        aLoss(1, "write-off", [3]),
+        aLoss(2, "liquidation", [2, 3]),
+        aLoss(3, "write-off", [3]),
+      ]);
+    store.close();
+    takeBack(file, 12);
+
+    store = openSqliteStore(file);
+    const listWriteOffs = async (index: number) =>
+      (await read(`?asset=${addressOf(index)}`)).entries.flatMap(({ kind, action }) =>
+        kind === "write-off" ? action : [],
+      );
+    const found = [await listWriteOffs(1), await listWriteOffs(2), await listWriteOffs(3)];
+    store.close();
+    rmSync(folder, { recursive: true });
+
+    expect(found).to.deep.equal([[], ["Wrote off USD 101 of debt."], ["Wrote off USD 204 of debt."]]);
   });
 
   it("pages, filters and downloads a year of entries", async () => {
