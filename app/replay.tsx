@@ -11,11 +11,29 @@ export function PlayerBar({ run, at, isPlaying, isLive, goTo, play }: Player) {
   const { hours } = run;
   const hour = hours[at]?.hour;
   if (hour === undefined) return null;
+
+  // A button at the end stays enabled, so that it keeps the keyboard's focus.
+  const drawStep = (name: string, sign: string, to: number) => (
+    <button
+      type="button"
+      class="quiet"
+      aria-label={name}
+      aria-disabled={hours[to] === undefined}
+      onClick={() => {
+        if (hours[to] !== undefined) goTo(to);
+      }}
+    >
+      <span aria-hidden="true">{sign}</span>
+    </button>
+  );
+
   return (
     <section class="player" aria-label="Replay">
+      {drawStep("One step back", "‹", at - 1)}
       <button type="button" onClick={play} aria-label={isPlaying ? "Pause" : "Play"}>
         <span aria-hidden="true">{isPlaying ? "❚❚" : "▶"}</span>
       </button>
+      {drawStep("One step on", "›", at + 1)}
       <input
         type="range"
         min={0}
