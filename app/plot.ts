@@ -113,7 +113,7 @@ function optionsOf(
         splits: (_, __, min, max, step) => ticksOf(min, max, step),
         values: (_, ticks) => (stacked === "upper" ? [] : ticks.map(tickInWords)),
       },
-      { ...axis, size: stacked ? 60 : 52, space: 28, values: (_, ticks) => ticks.map(format) },
+      { ...axis, size: stacked ? 60 : 52, space: stacked ? 20 : 28, values: (_, ticks) => ticks.map(format) },
     ],
     series: [
       {},

@@ -1,13 +1,15 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { NamedAsset, TimelineEntry, TimelineState } from "../committee/page/timeline/types.ts";
 import { Fold } from "./chart.tsx";
 import { ask, wordsOf } from "./feeds.ts";
-import { moment, withNames } from "./format.ts";
+import { count, moment, withNames } from "./format.ts";
 import { TransactionLink } from "./transaction-link.tsx";
 
 const FIRST_ROWS = 10;
 const MORE_ROWS = 30;
 const MOST_ROWS = 1_000;
+const MOST_UNFOLDED = 200;
 const ANSWER_MS = 15_000;
 const POLL_MS = 10_000;
 const LEAST_GROUPED = 5;
@@ -83,7 +85,13 @@ function Entries({
       <ol>
         {groupSetup(state?.entries ?? []).map((group) =>
           group.length < LEAST_GROUPED ? (
-            group.map((entry) => <Entry key={entry.id} {...entry} chainId={chainId} />)
+            group.map((entry) => (
+              <Entry key={findKey(entry)} {...entry} chainId={chainId}>
+                {entry.folded && (
+                  <Unfold entry={entry} folded={entry.folded} filter={filter} chainId={chainId} />
+                )}
+              </Entry>
+            ))
           ) : (
             <Setup
               key={group[0].id}
@@ -118,7 +126,13 @@ function Entries({
   );
 }
 
-const Entry = ({ time, by, action, reason, txHash, chainId }: TimelineEntry & Pick<Props, "chainId">) => (
+/** An hour's sum takes the id of its newest part, and must stay open when another one comes. */
+const findKey = ({ id, folded, kind, pool }: TimelineEntry): string =>
+  folded === undefined ? id : `${folded.hour} ${kind} ${pool ?? ""}`;
+
+type EntryProps = TimelineEntry & Pick<Props, "chainId"> & { readonly children?: ComponentChildren };
+
+const Entry = ({ time, by, action, reason, txHash, chainId, children }: EntryProps) => (
   <li>
     <span class="soft">
       {moment(time)}, by {AUTHORS[by]}
@@ -126,8 +140,44 @@ const Entry = ({ time, by, action, reason, txHash, chainId }: TimelineEntry & Pi
     <strong>{withNames(action, {})}</strong>
     <span>{withNames(reason, {})}</span>
     {txHash !== null && <TransactionLink chainId={chainId} txHash={txHash} />}
+    {children}
   </li>
 );
+
+interface HourProps extends Pick<Props, "chainId"> {
+  readonly entry: TimelineEntry;
+  readonly folded: NonNullable<TimelineEntry["folded"]>;
+  readonly filter: string;
+}
+
+/** An hour's single liquidations or write-offs are read only for whoever opens them. */
+const Unfold = (props: HourProps) => (
+  <Fold title={`All ${count(props.folded.count, props.entry.kind)}, each with its transaction`}>
+    {() => <HourEntries {...props} />}
+  </Fold>
+);
+
+function HourEntries({ entry, folded, filter, chainId }: HourProps) {
+  const query = new URLSearchParams(filter);
+  if (entry.pool !== null) query.set("pool", entry.pool);
+
+  const path = `/api/timeline?limit=${MOST_UNFOLDED}&hour=${folded.hour}&${query.toString()}`;
+  const { state, trouble } = useTimeline(path, entry.id);
+  const entries = state?.entries.filter(({ kind }) => kind === entry.kind) ?? [];
+
+  return (
+    <>
+      <ol>
+        {entries.map((one) => (
+          <Entry key={one.id} {...one} chainId={chainId} />
+        ))}
+      </ol>
+      {entries.length < folded.count && (
+        <p class="soft">{trouble ?? (state === null ? "Reading them…" : "The CSV has the rest.")}</p>
+      )}
+    </>
+  );
+}
 
 type Group = [TimelineEntry, ...TimelineEntry[]];
 

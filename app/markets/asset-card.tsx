@@ -1,7 +1,8 @@
 import type { MarketState } from "../../committee/page/types.ts";
 import { AssetMark } from "../asset-mark.tsx";
 import { currentScoreOf, levelOf } from "../at-risk.ts";
-import { exactly, percent, price, shortUsd, span } from "../format.ts";
+import { chanceOf, exactly, percent, price, shortUsd, span } from "../format.ts";
+import { isDoubted, isScoreInDoubt } from "./doubts.ts";
 import {
   findCautionBps,
   hasAlert,
@@ -12,6 +13,7 @@ import {
   rateScore,
 } from "./levels.ts";
 import type { Moment } from "./levels.ts";
+import { Updating } from "./panel-head.tsx";
 import type { AssetView, PoolView } from "./pools.ts";
 import { formatChance, nameRisk } from "./words.ts";
 
@@ -34,22 +36,28 @@ export function AssetCard(props: AssetProps) {
             {asset.name}
           </a>
         </h3>
-        <Price {...asset} />
+        <Price {...props} />
       </div>
       <Badges {...props} />
       {first && asset.trend && <Sparkline market={first} scoresBps={asset.trend.scoresBps} moment={moment} />}
       <Figures {...props} />
+      {first && (
+        <p class="meaning soft">
+          {nameRisk(first.kind)}: the {chanceOf(first, 0)[1]}.
+        </p>
+      )}
     </li>
   );
 }
 
-export function Price(asset: AssetView) {
+export function Price({ pool, asset, moment }: AssetProps) {
   const { priceUsd, changeBps } = asset;
   const sign = changeBps === null || Math.abs(changeBps) < 5 ? "" : changeBps < 0 ? "−" : "+";
 
   return (
     <p class="price">
       {priceUsd === null ? "price unknown" : price(priceUsd)}
+      {isDoubted(pool, asset, moment) && ", in doubt"}
       <b class={rateMove(asset)}>
         {changeBps === null
           ? "change unknown"
@@ -62,12 +70,14 @@ export function Price(asset: AssetView) {
 export function Badges({ pool, asset, moment }: AssetProps) {
   const stop = nameStop(asset);
   const isAlerted = hasAlert(pool, asset, moment);
-  if (stop === undefined && !isAlerted) return null;
+  const isLagging = asset.reserve !== undefined && pool.lags.totals;
+  if (stop === undefined && !isAlerted && !isLagging) return null;
 
   return (
     <p>
       {isAlerted && <span class="badge danger">Tripwire alert</span>}
       {stop !== undefined && <span class="badge caution">{stop}</span>}
+      {isLagging && <Updating />}
     </p>
   );
 }
@@ -79,13 +89,16 @@ interface FigureProps {
   /** How full its bar is, from 0 to 1. */
   readonly share?: number;
   readonly tone?: string;
+  /** Whether it rests on a price that is in doubt. */
+  readonly isInDoubt?: boolean;
 }
 
-const Figure = ({ name, value, note, share, tone = "first" }: FigureProps) => (
+const Figure = ({ name, value, note, share, tone = "first", isInDoubt = false }: FigureProps) => (
   <div class={tone}>
     <dt>{name}</dt>
     <dd>
       <b>{value}</b> {note !== undefined && <span class="soft">{note}</span>}
+      {isInDoubt && <span class="caveat">at a price in doubt</span>}
       {share !== undefined && (
         <span class="meter" aria-hidden="true">
           <span style={{ width: `${100 * Math.min(1, share)}%` }} />
@@ -97,8 +110,10 @@ const Figure = ({ name, value, note, share, tone = "first" }: FigureProps) => (
 
 const CAP_NAMES = { supply: "Supply cap", borrow: "Borrow cap", lending: "Lending cap" } as const;
 
-export function Figures({ asset: { markets, ltv, reserve }, moment }: AssetProps) {
+export function Figures({ pool, asset, moment }: AssetProps) {
+  const { markets, ltv, reserve } = asset;
   const { suppliedUsd, borrowedUsd, caps } = reserve ?? {};
+  const isInDoubt = isDoubted(pool, asset, moment);
 
   return (
     <dl class="asset-figures">
@@ -107,6 +122,7 @@ export function Figures({ asset: { markets, ltv, reserve }, moment }: AssetProps
           key={market.id}
           name={nameRisk(market.kind)}
           tone={rateScore(market, moment)}
+          isInDoubt={isScoreInDoubt(market, pool, asset, moment)}
           {...describeScore(market, moment)}
         />
       ))}
@@ -117,8 +133,12 @@ export function Figures({ asset: { markets, ltv, reserve }, moment }: AssetProps
           note={ltv.nowBps === ltv.calmBps ? undefined : `normally ${exactly(ltv.calmBps)}`}
         />
       )}
-      {reserve && suppliedUsd !== 0 && <Figure name="Supplied" value={shortUsd(suppliedUsd)} />}
-      {reserve && borrowedUsd !== 0 && <Figure name="Borrowed" value={shortUsd(borrowedUsd)} />}
+      {reserve && suppliedUsd !== 0 && (
+        <Figure name="Supplied" value={shortUsd(suppliedUsd)} isInDoubt={isInDoubt} />
+      )}
+      {reserve && borrowedUsd !== 0 && (
+        <Figure name="Borrowed" value={shortUsd(borrowedUsd)} isInDoubt={isInDoubt} />
+      )}
       {caps?.map(({ kind, usedBps }) => (
         <Figure
           key={kind}

@@ -1,5 +1,4 @@
 import type { CollateralFigures } from "../../committee/page/dashboard/types.ts";
-import type { MarketState } from "../../committee/page/types.ts";
 import { AssetMark } from "../asset-mark.tsx";
 import type { Shown } from "../feeds.ts";
 import { count, percent, shortUsd } from "../format.ts";
@@ -7,13 +6,19 @@ import { Timeline } from "../timeline.tsx";
 import { Badges, Figures, Price } from "./asset-card.tsx";
 import type { AssetProps } from "./asset-card.tsx";
 import { Defences } from "./defences.tsx";
+import { isScoreInDoubt, listDoubted } from "./doubts.ts";
 import { History } from "./history.tsx";
 import { rateAsset } from "./levels.ts";
+import type { Moment } from "./levels.ts";
+import { PanelHead } from "./panel-head.tsx";
 import type { PoolView } from "./pools.ts";
+import { PriceDoubt } from "./price-doubt.tsx";
 import { Restrictions } from "./restrictions.tsx";
 import { Score } from "./score.tsx";
 import { OLD_READING_S } from "./verdict.ts";
 import { describeShare } from "./words.ts";
+
+const SCORE_EFFECT = "this score may be far too low";
 
 const Back = () => <a href="#/markets">← All markets</a>;
 
@@ -36,7 +41,7 @@ export function AssetPage({
             <AssetMark name={asset.name} />
             {asset.name}
           </h1>
-          <Price {...asset} />
+          <Price {...props} />
         </div>
         <Badges {...props} />
         <Figures {...props} />
@@ -50,37 +55,39 @@ export function AssetPage({
         />
       )}
       <Defences {...props} tripwires={shown.state.tripwires} />
-      <History {...asset} place={place} shown={shown} newestId={newestId} />
+      <History {...props} markets={asset.markets} shown={shown} newestId={newestId} />
       {asset.loans && <Distances {...props} loans={asset.loans} />}
-      <Scores markets={asset.markets} shown={shown} />
+      <ul class="cards few">
+        {asset.markets.map((market) => (
+          <Score key={market.id} market={market} {...shown}>
+            {isScoreInDoubt(market, pool, asset, moment) && <PriceDoubt {...props} effect={SCORE_EFFECT} />}
+          </Score>
+        ))}
+      </ul>
       {place && <Timeline chainId={chainId} assets={[]} fixed={place} newestId={newestId} />}
     </>
   );
 }
 
-export const PoolScoresPage = ({ pool, shown }: { readonly pool: PoolView; readonly shown: Shown }) => (
+interface PoolScoresProps {
+  readonly pool: PoolView;
+  readonly moment: Moment;
+  readonly shown: Shown;
+}
+
+export const PoolScoresPage = ({ pool, moment, shown }: PoolScoresProps) => (
   <>
     <Back />
     <h1>The pool's loss risk</h1>
-    <Scores markets={pool.scores} shown={shown} />
-    <History
-      markets={pool.scores}
-      ltv={null}
-      priceUsd={null}
-      reserve={undefined}
-      place={undefined}
-      shown={shown}
-      newestId=""
-    />
+    <ul class="cards few">
+      {pool.scores.map((market) => (
+        <Score key={market.id} market={market} {...shown}>
+          <PriceDoubt pool={pool} moment={moment} effect={SCORE_EFFECT} />
+        </Score>
+      ))}
+    </ul>
+    <History pool={pool} asset={undefined} markets={pool.scores} moment={moment} shown={shown} newestId="" />
   </>
-);
-
-const Scores = ({ markets, shown }: { readonly markets: readonly MarketState[]; readonly shown: Shown }) => (
-  <ul class="cards few">
-    {markets.map((market) => (
-      <Score key={market.id} market={market} {...shown} />
-    ))}
-  </ul>
 );
 
 function nameDistance(fromBps: number | null | undefined, upToBps: number | null): string {
@@ -97,22 +104,28 @@ function Distances({
 }: AssetProps & { readonly loans: CollateralFigures }) {
   const { judgedShare = 0, time = 0 } = pool.overview?.loans.last ?? {};
   const mostUsd = Math.max(1, ...distances.map(({ debtUsd }) => debtUsd));
+  const none = listDoubted(pool, moment).length === 0 ? "no loans" : "none at these prices";
 
   return (
     <section class="panel">
-      <h2>Loans by distance to liquidation</h2>
+      <PanelHead isLagging={pool.lags.loans}>Loans by distance to liquidation</PanelHead>
       <p class="soft small">
         The debt of the loans that hold {asset.name}, by how far its price alone must fall until they can be
         liquidated.
         {judgedShare < 1 && ` Only ${describeShare(judgedShare)} of the pool's debt was judged.`}
       </p>
       {moment.now - time >= OLD_READING_S && <p class="doubt">These figures are outdated.</p>}
+      <PriceDoubt
+        pool={pool}
+        moment={moment}
+        effect="loans may be much closer to liquidation, or beyond it"
+      />
       <ul class="bar-chart">
         {distances.map(({ upToBps, loans, debtUsd }, i) => (
           <li key={upToBps} class={["danger", "caution", "caution"][i] ?? "first"}>
             <span>{nameDistance(distances[i - 1]?.upToBps, upToBps)}</span>
             <span class="length" style={{ width: `${(100 * debtUsd) / mostUsd}%` }} />
-            <span>{loans === 0 ? "no loans" : `${shortUsd(debtUsd)}, ${count(loans, "loan")}`}</span>
+            <span>{loans === 0 ? none : `${shortUsd(debtUsd)}, ${count(loans, "loan")}`}</span>
           </li>
         ))}
       </ul>

@@ -30,7 +30,7 @@ function toPools(shown: Shown, sources: Pick<Sources, "dashboard" | "timeline">,
   const { state, now, player } = shown;
 
   return {
-    pools: listPools({ ...sources, markets: state.markets, now }),
+    pools: listPools({ ...sources, markets: state.markets, now, recorded: player?.run.hours[player.at] }),
     situation: { ...state, now, isOutdated: isOutdated(shown), isRecording: player !== null },
     newestId: sources.timeline?.entries[0]?.id ?? "",
     funds: sources.timeline?.funds,
@@ -85,8 +85,10 @@ function recallTrends({ run, at }: Player, markets: readonly MarketState[]): Das
   return { pools: [], trends: Object.fromEntries(trends) };
 }
 
-export const namePool = ({ overview, address }: PoolView): string =>
-  withNames(`${overview?.title ?? "Pool"} ${address ?? ""}`, {});
+export const namePool = ({ overview, address, recorded }: PoolView): string =>
+  recorded !== undefined
+    ? "The simulated Aave pool"
+    : withNames(`${overview?.title ?? "Pool"} ${address ?? ""}`, {});
 
 const SIGNS = { danger: "■", unknown: "?", caution: "▲", calm: "○" } as const;
 /** More would push the dollars off a phone's first screen. */
@@ -107,7 +109,10 @@ export function Headline({
       <h2>
         <span aria-hidden="true">{SIGNS[level]}</span> {title}
       </h2>
-      <p>{findings.slice(0, FIRST_FINDINGS).join(" ")}</p>
+      <p>
+        {Object.values(pool.lags).includes(true) && <b>Being updated: </b>}
+        {findings.slice(0, FIRST_FINDINGS).join(" ")}
+      </p>
       {more.length > 0 && (
         <Fold title={count(more.length, "more finding")}>{() => <p>{more.join(" ")}</p>}</Fold>
       )}

@@ -1,6 +1,8 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { TimelineState } from "../../committee/page/timeline/types.ts";
+import type { MarketState } from "../../committee/page/types.ts";
 import { markOf } from "../acts.tsx";
 import { currentScoreOf, levelOf } from "../at-risk.ts";
 import { StackedCharts } from "../chart.tsx";
@@ -8,15 +10,25 @@ import type { Mark, Pane } from "../chart.tsx";
 import { askSoon, wordsOf } from "../feeds.ts";
 import type { Past, Shown } from "../feeds.ts";
 import { exactly, price, utc, withNames } from "../format.ts";
+import { isDoubted, isScoreInDoubt } from "./doubts.ts";
+import type { Moment } from "./levels.ts";
 import { formatChance, nameRisk } from "./words.ts";
 import { listLtvs } from "./ltvs.ts";
-import type { AssetView } from "./pools.ts";
+import { Updating } from "./panel-head.tsx";
+import type { AssetView, PoolView } from "./pools.ts";
+import { PriceDoubt } from "./price-doubt.tsx";
 
-interface Props extends Pick<AssetView, "markets" | "ltv" | "priceUsd" | "reserve"> {
-  /** Undefined for a whole pool, and in a recording. */
-  readonly place: Readonly<Record<"pool" | "asset", Hex>> | undefined;
+interface Props {
+  readonly pool: PoolView;
+  /** Undefined for a whole pool. */
+  readonly asset: AssetView | undefined;
+  /** Those whose scores are drawn. */
+  readonly markets: readonly MarketState[];
+  readonly moment: Moment;
   readonly shown: Shown;
   readonly newestId: string;
+  /** What stands beside the title. */
+  readonly children?: ComponentChildren;
 }
 
 /** A month of an asset. */
@@ -32,7 +44,14 @@ const DAY = 24 * HOUR;
 const PERIODS = { Day: DAY, Week: 7 * DAY, Month: 30 * DAY };
 const MOST_ENTRIES = 2_000;
 
-async function readMonth({ markets, reserve, place, shown }: Props, signal: AbortSignal): Promise<Month> {
+/** Undefined for a whole pool, and in a recording. */
+const findPlace = ({ pool, asset }: Props): Readonly<Record<"pool" | "asset", Hex>> | undefined =>
+  pool.address && asset?.address && { pool: pool.address, asset: asset.address };
+
+async function readMonth(props: Props, signal: AbortSignal): Promise<Month> {
+  const { markets, shown } = props;
+  const reserve = props.asset?.reserve;
+  const place = findPlace(props);
   const query = new URLSearchParams(place).toString();
   const from = Math.floor(shown.now) - PERIODS.Month;
 
@@ -55,29 +74,49 @@ function choosePeriod(month: Month | string): number {
   return scoresBps?.slice(0, -24).every((bps) => bps === null) ? PERIODS.Day : PERIODS.Week;
 }
 
-/** Price, risk, LTV and actions on one time axis. */
-export function History(props: Props) {
-  const { markets, shown, newestId, place } = props;
-  const [chosen, setPeriod] = useState<number | null>(null);
-  const [month, setMonth] = useState<Month | string>("Reading...");
-  const period = chosen ?? choosePeriod(month);
-  const isWhole = typeof month !== "string" && (place === undefined || month.timeline?.completeSince != null);
+/** Another asset's month never shows under this one's name, not even while its own is being read. */
+function useMonth(props: Props): Month | string {
+  const { asset, markets, shown, newestId } = props;
+  const [read, setRead] = useState<{ readonly id: string | undefined; readonly month: Month | string }>();
 
   useEffect(() => {
     const stop = new AbortController();
-    readMonth(props, stop.signal).then(setMonth, (error: unknown) => {
-      if (!stop.signal.aborted) setMonth(wordsOf(error));
+    const keep = (month: Month | string): void => {
+      if (!stop.signal.aborted) setRead({ id: asset?.id, month });
+    };
+
+    readMonth(props, stop.signal).then(keep, (error: unknown) => {
+      keep(wordsOf(error));
     });
 
     return () => {
       stop.abort();
     };
-  }, [markets[0]?.score?.observedAt, newestId, props.reserve?.asset, Math.floor(shown.now / 60)]);
+  }, [asset?.id, markets[0]?.score?.observedAt, newestId, asset?.reserve?.asset, Math.floor(shown.now / 60)]);
+
+  return read !== undefined && read.id === asset?.id ? read.month : "Reading...";
+}
+
+/** Price, risk, LTV and actions on one time axis. */
+export function History(props: Props) {
+  const { pool, asset, markets, moment, children } = props;
+  const [chosen, setPeriod] = useState<number | null>(null);
+  const month = useMonth(props);
+
+  const period = chosen ?? choosePeriod(month);
+  const isWhole =
+    typeof month !== "string" && (findPlace(props) === undefined || month.timeline?.completeSince != null);
+  const isInDoubt =
+    asset === undefined ||
+    isDoubted(pool, asset, moment) ||
+    markets.some((market) => isScoreInDoubt(market, pool, asset, moment));
 
   return (
-    <section class="panel">
+    <section class="panel history">
       <div class="asset-head">
         <h2>History</h2>
+        {children}
+        {asset?.reserve !== undefined && pool.lags.totals && <Updating />}
         <div class="periods">
           {Object.entries(PERIODS).map(([name, seconds]) => (
             <button
@@ -95,6 +134,7 @@ export function History(props: Props) {
         </div>
       </div>
       {typeof month === "string" ? <p>{month}</p> : <Charts {...props} month={month} period={period} />}
+      {isInDoubt && <PriceDoubt pool={pool} moment={moment} effect="the latest figures here may be wrong" />}
       {typeof month !== "string" && !isWhole && (
         <p class="doubt">This node has not read all actions, so some may be missing here.</p>
       )}
@@ -118,13 +158,13 @@ const formatPercentTick = (bps: number): string => `${formatTick(bps / 100)}\u00
 
 function Charts({
   markets,
-  ltv,
-  priceUsd,
+  asset,
   shown,
   month,
   period,
 }: Props & { readonly month: Month; readonly period: number }) {
   const { pasts, prices, timeline } = month;
+  const { ltv = null, priceUsd = null } = asset ?? {};
   const times = listTimes(shown, period);
   const hours = times.slice(0, -1);
 

@@ -1,5 +1,6 @@
 // What a pool's bad debt adds to its verdict. A liquidation that turns bad debt into a write-off makes nothing better.
 import { percent, span, usd } from "../format.ts";
+import { listDoubted } from "./doubts.ts";
 import type { Level, Moment } from "./levels.ts";
 import { NOTABLE_DEBT } from "./pools.ts";
 import type { PoolView } from "./pools.ts";
@@ -47,8 +48,11 @@ export function findLosses(pool: PoolView, moment: Moment): Finding[] {
   const isNotable = badDebtUsd + Math.max(unpaidUsd, recentUsd) > notableUsd;
   const isGrave =
     badDebtUsd - oldBadDebtUsd + recentUsd > notableUsd || badDebtUsd + unpaidUsd > NOTABLE_DEBT * debtUsd;
+  const caveat = listDoubted(pool, moment).length === 0 ? "" : ", at prices that are in doubt";
   const describe = (amount: number, what: string): Finding[] =>
-    isNotable && amount > 0 ? [[isGrave ? "danger" : "caution", `${usd(amount)} of debt ${what}.`]] : [];
+    isNotable && amount > 0
+      ? [[isGrave ? "danger" : "caution", `${usd(amount)} of debt ${what}${caveat}.`]]
+      : [];
 
   const isAllUnpaid = recentUsd <= unpaidUsd * (1 + PRICE_DRIFT);
   const gaps: Finding[] = [];
@@ -61,21 +65,33 @@ export function findLosses(pool: PoolView, moment: Moment): Finding[] {
   return [
     ...addAge(describe(unpaidUsd, "was written off, and nobody has covered it"), totals, moment),
     ...describe(isAllUnpaid ? 0 : recentUsd, "was written off in the last day"),
-    ...addAge([...describe(badDebtUsd, "is not covered by collateral"), ...findThreats(pool)], loans, moment),
+    ...addAge(
+      [...describe(badDebtUsd, "is not covered by collateral"), ...findThreats(pool, caveat)],
+      loans,
+      moment,
+    ),
+    ...findRecorded(pool),
     ...gaps,
   ];
 }
 
-function findThreats({ overview }: PoolView): Finding[] {
+/** A recording does not tell which share of the debt that is. */
+function findRecorded({ recorded }: PoolView): Finding[] {
+  const badDebtUsd = Math.round(recorded?.guarded?.badDebtUsd ?? 0);
+
+  return badDebtUsd > 0 ? [["caution", `The pool has ${usd(badDebtUsd)} of bad debt.`]] : [];
+}
+
+function findThreats({ overview }: PoolView, caveat: string): Finding[] {
   const { debtUsd = 0, dueUsd = 0, falls: [least] = [] } = overview?.loans.last ?? {};
   const findings: Finding[] = [];
 
   if (dueUsd > NOTABLE_DEBT * debtUsd)
-    findings.push(["danger", `${usd(dueUsd)} of debt can be liquidated now.`]);
+    findings.push(["danger", `${usd(dueUsd)} of debt can be liquidated now${caveat}.`]);
   if (least !== undefined && least.badDebtUsd > NOTABLE_DEBT * debtUsd)
     findings.push([
       "caution",
-      `A fall of ${percent(least.fallBps)} could leave up to ${usd(least.badDebtUsd)} of bad debt.`,
+      `A fall of ${percent(least.fallBps)} could leave up to ${usd(least.badDebtUsd)} of bad debt${caveat}.`,
     ]);
 
   return findings;

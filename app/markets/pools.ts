@@ -15,6 +15,9 @@ import type {
 import type { MarketState } from "../../committee/page/types.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { isAddress, withNames } from "../format.ts";
+import type { HourLine } from "../run.ts";
+import { findLags } from "./lags.ts";
+import type { Lags } from "./lags.ts";
 
 export interface Sources {
   readonly markets: readonly MarketState[];
@@ -22,10 +25,12 @@ export interface Sources {
   /** Null while they are unread, and in a recording. */
   readonly dashboard: DashboardState | null;
   readonly timeline: TimelineState | null;
+  /** The hour that a recording shows. */
+  readonly recorded?: Pick<HourLine, "guarded" | "control"> | undefined;
 }
 
-export interface PoolView {
-  /** Recordings name no pool. */
+export interface PoolView extends Pick<Sources, "recorded"> {
+  /** A recording has none. */
   readonly address: Hex | undefined;
   /** Undefined if the node does not read this pool's loans. */
   readonly overview: PoolOverview | undefined;
@@ -41,6 +46,9 @@ export interface PoolView {
   readonly losses: PoolLosses | undefined;
   /** Whether the timeline answers, but has not read the last day's write-offs. */
   readonly awaitsLosses: boolean;
+  /** The DAO's rewards and treasury, which count for each of its pools. */
+  readonly funds: TimelineState["funds"];
+  readonly lags: Lags;
 }
 
 export interface AssetView {
@@ -67,7 +75,7 @@ const isOfWholePool = ({ kind, asset, name }: MarketState): boolean =>
   kind === "pool" && asset === undefined && isAddress(name);
 
 export function listPools(sources: Sources): PoolView[] {
-  const { markets, dashboard, timeline } = sources;
+  const { markets, dashboard, timeline, recorded } = sources;
   const addresses = new Set([
     ...markets.map(({ target }) => target),
     ...(dashboard?.pools ?? []).map(({ pool }) => pool),
@@ -91,6 +99,9 @@ export function listPools(sources: Sources): PoolView[] {
           : timeline.entries.find(({ pool, by }) => pool === address && by !== "liquidator" && by !== "pool"),
       losses: timeline?.losses?.find((one) => one.pool === address),
       awaitsLosses: timeline !== null && (timeline.losses?.some(({ hasWholeDay }) => !hasWholeDay) ?? true),
+      funds: timeline?.funds,
+      lags: findLags(overview, timeline, own),
+      recorded,
     };
 
     return {

@@ -1,9 +1,11 @@
+import type { ComponentChildren } from "preact";
 import type { MarketState, PoolState, ScoreState } from "../../committee/page/types.ts";
 import { nameStoppedLoans } from "../at-risk.ts";
 import { Fold, Table } from "../chart.tsx";
 import { Check } from "../check.tsx";
 import type { Shown } from "../feeds.ts";
 import { chanceOf, exactly, percent, span, titleOf, usd, withNames } from "../format.ts";
+import { Causes } from "./causes.tsx";
 import { formatChance } from "./words.ts";
 
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
@@ -29,10 +31,12 @@ export function StoppedLoans({ markets }: Pick<Shown["state"], "markets">) {
 
 interface MarketProps extends Shown {
   readonly market: MarketState;
+  /** A caveat, which stands right below the score. */
+  readonly children: ComponentChildren;
 }
 
 /** One score of an asset or a pool, with its reasons and its check. */
-export function Score({ market, state, now, player, retry }: MarketProps) {
+export function Score({ market, state, now, player, retry, children }: MarketProps) {
   const { score, pool, ltv, rung } = market;
   const [, event] = chanceOf(market, 0);
   const stopped = rung === null ? null : STOPPED[rung];
@@ -50,6 +54,7 @@ export function Score({ market, state, now, player, retry }: MarketProps) {
           <Doubt {...score} age={now - score.observedAt} maxAge={state.committee.maxAgeSeconds} />
         </>
       )}
+      {children}
       {pool !== null && <Unjudged {...pool} />}
       {pool !== null && (
         <Fold title="What falls would do to the whole pool">{() => <Falls {...pool} />}</Fold>
@@ -126,66 +131,5 @@ function Members(market: MarketState) {
     <p class="soft">
       {said.length} nodes say {[...range].join(" to ")}.
     </p>
-  );
-}
-
-/** The groups of the models' inputs. */
-const CAUSES: Readonly<Record<string, string>> = {
-  "price moves": "the latest price moves",
-  "volatility today": "the size of today's swings",
-  "volatility level": "the size of this month's swings",
-  "jumps and falls": "the share of sudden moves",
-  drawdown: "the distance from recent highs",
-  market: "the moves of bitcoin and ether",
-  "time of week": "the time of the week",
-};
-
-const nameCause = (group: string): string => CAUSES[group] ?? group;
-const formatPoints = (bps: number): string => (Math.abs(bps) / 100).toFixed(1);
-
-/** Less than this moves no headline. */
-const LEAST_MOVE_BPS = 100;
-
-function explainScore(movedBy: NonNullable<MarketState["movedBy"]>): string {
-  const raising = movedBy.find(({ bps }) => bps >= LEAST_MOVE_BPS);
-  const lowering = movedBy.find(({ bps }) => bps <= -LEAST_MOVE_BPS);
-  const effects = [
-    raising && `raised most by ${nameCause(raising.group)}`,
-    lowering && `lowered most by ${nameCause(lowering.group)}`,
-  ].filter(Boolean);
-
-  return effects.length === 0
-    ? "This node's model sees about as much risk as on an ordinary day."
-    : `In this node's model, the risk is ${effects.join(", and ")}. The bars give percentage points.`;
-}
-
-/** What moved the score, by the node that answers. Bars to the right raise it. */
-function Causes({ movedBy = [] }: MarketState) {
-  if (movedBy.length === 0) return null;
-
-  const scaleBps = 2 * Math.max(5 * LEAST_MOVE_BPS, ...movedBy.map(({ bps }) => Math.abs(bps)));
-  const place = (bps: number) => ({
-    width: `${(100 * Math.abs(bps)) / scaleBps}%`,
-    marginLeft: `${50 + (100 * Math.min(0, bps)) / scaleBps}%`,
-  });
-
-  return (
-    <>
-      <p>{explainScore(movedBy)}</p>
-      <ul class="bar-chart" aria-label="Percentage points that each input adds">
-        {movedBy
-          .filter(({ bps }) => Math.abs(bps) >= 5)
-          .map(({ group, bps }) => (
-            <li key={group} class={bps > 0 ? "caution" : "first"}>
-              <span>{nameCause(group).replace(/^the /, "")}</span>
-              <span class="length" style={place(bps)} />
-              <span>
-                {bps < 0 ? "−" : "+"}
-                {formatPoints(bps)}
-              </span>
-            </li>
-          ))}
-      </ul>
-    </>
   );
 }

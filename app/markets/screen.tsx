@@ -10,7 +10,8 @@ import { Funds } from "./funds.tsx";
 import { Headline, WithPools, namePool } from "./headline.tsx";
 import type { Pools } from "./headline.tsx";
 import { compareLevels, rateAsset } from "./levels.ts";
-import { Lost, hasLost } from "./lost.tsx";
+import { Lost, RecordedLost, hasLost } from "./lost.tsx";
+import { PoolChart, useIsWide } from "./pool-chart.tsx";
 import { KINDS } from "./pools.ts";
 import type { PoolView } from "./pools.ts";
 import { Restrictions } from "./restrictions.tsx";
@@ -38,7 +39,7 @@ function Screen({ id, pools, situation, newestId, funds, isLoading, ...shown }: 
 
   if (isLoading) return <h1>Reading the pool...</h1>;
   if (opened) return <AssetPage key={id} {...opened} moment={situation} shown={shown} newestId={newestId} />;
-  if (whole) return <PoolScoresPage pool={whole} shown={shown} />;
+  if (whole) return <PoolScoresPage pool={whole} moment={situation} shown={shown} />;
 
   const judged = pools.map((pool) => ({ pool, verdict: judgePool(pool, situation) }));
   const assets = pools
@@ -56,9 +57,9 @@ function Screen({ id, pools, situation, newestId, funds, isLoading, ...shown }: 
             key={one.pool.address}
             {...one}
             situation={situation}
-            chainId={state.chainId}
-            canPropose={state.canPropose}
-            isNamed={pools.length > 1}
+            shown={shown}
+            newestId={newestId}
+            isNamed={pools.length > 1 || situation.isRecording}
           />
         ))}
       {funds !== undefined && (
@@ -82,43 +83,72 @@ interface PoolProps {
   readonly pool: PoolView;
   readonly verdict: Verdict;
   readonly situation: Situation;
-  readonly chainId: number;
-  readonly canPropose: boolean | undefined;
+  readonly shown: Shown;
+  readonly newestId: string;
   readonly isNamed: boolean;
 }
 
-function Pool({ pool, verdict, situation, chainId, canPropose, isNamed }: PoolProps) {
-  const { overview } = pool;
+function Pool({ pool, verdict, situation, shown, newestId, isNamed }: PoolProps) {
+  const { overview, recorded } = pool;
+  const isWide = useIsWide();
   const assets = pool.assets
     .map((asset) => ({ asset, level: rateAsset(pool, asset, situation) }))
     .sort(
       (a, b) =>
         compareLevels(a.level, b.level) || (b.asset.loans?.backedUsd ?? 0) - (a.asset.loans?.backedUsd ?? 0),
-    );
-  const lost = <Lost pool={pool} now={situation.now} />;
+    )
+    .map(({ asset }) => asset);
+
+  const lost = recorded ? <RecordedLost {...recorded} /> : <Lost pool={pool} moment={situation} />;
+  const isLostFirst = recorded !== undefined || hasLost(pool);
+  const stake = overview && <Stake pool={pool} overview={overview} moment={situation} />;
+  const restrictions = recorded === undefined && (
+    <Restrictions
+      {...pool}
+      lacksSteward={pool.assets.every(({ markets }) =>
+        markets.every(({ tightensFromBps }) => tightensFromBps === null),
+      )}
+      chainId={shown.state.chainId}
+      canPropose={shown.state.canPropose}
+      now={situation.now}
+    />
+  );
+
+  // The column beside the chart has room for only so many lines. The rest goes below both.
+  const restrictionCount = pool.restrictions?.length ?? 0;
+  const isLostBeside = isLostFirst || restrictionCount !== 1;
+  const areRestrictionsBeside = !isLostFirst && restrictionCount <= 1;
 
   return (
     <div class="pool">
       <Headline {...verdict} name={isNamed ? namePool(pool) : null} pool={pool} />
-      {!situation.isRecording && hasLost(pool) && lost}
-      {!situation.isRecording && (
-        <div class="pair">
-          {overview && <Stake pool={pool} overview={overview} moment={situation} />}
-          <Restrictions
-            {...pool}
-            lacksSteward={pool.assets.every(({ markets }) =>
-              markets.every(({ tightensFromBps }) => tightensFromBps === null),
-            )}
-            chainId={chainId}
-            canPropose={canPropose}
-            now={situation.now}
-          />
-        </div>
+      {isWide ? (
+        <>
+          <div class="beside-chart">
+            <PoolChart pool={pool} assets={assets} moment={situation} shown={shown} newestId={newestId} />
+            <div class="pair">
+              {isLostFirst && lost}
+              {stake}
+              {areRestrictionsBeside && restrictions}
+              {!isLostFirst && isLostBeside && lost}
+            </div>
+          </div>
+          {!areRestrictionsBeside && restrictions}
+          {!isLostBeside && lost}
+        </>
+      ) : (
+        <>
+          {isLostFirst && lost}
+          <div class="pair">
+            {stake}
+            {restrictions}
+          </div>
+          {!isLostFirst && lost}
+        </>
       )}
-      {!situation.isRecording && !hasLost(pool) && lost}
       <StoppedLoans markets={pool.assets.flatMap(({ markets }) => markets)} />
       <ul class="assets">
-        {assets.map(({ asset }) => (
+        {assets.map((asset) => (
           <AssetCard key={asset.id} pool={pool} asset={asset} moment={situation} />
         ))}
       </ul>
@@ -127,7 +157,7 @@ function Pool({ pool, verdict, situation, chainId, canPropose, isNamed }: PoolPr
 }
 
 const MEANINGS = {
-  price: "the chance that an asset's price falls. Its page says by how much, and how soon.",
+  price: "the chance that an asset's price falls. Its card says by how much, and how soon.",
   pool: "the chance that a lending pool loses money on its loans, or on those against one asset. It depends on how close they are to liquidation, and includes what was lost within the last day.",
   peg: "the chance that a pegged price falls from where it is now. A low one does not say that the peg holds.",
   liquidity: "the chance that so much of a reserve is lent out that lenders cannot withdraw.",

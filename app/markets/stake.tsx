@@ -1,11 +1,12 @@
-import { isOfOwnRule } from "../../committee/jobs/tripwires/types.ts";
 import type { LoanFigures, PoolOverview } from "../../committee/page/dashboard/types.ts";
 import { Fold } from "../chart.tsx";
 import { compact, count, percent, shortUsd, usd, utc, withNames } from "../format.ts";
 import { currentScoreOf } from "../at-risk.ts";
-import { listOpenAlerts } from "./levels.ts";
+import { listDoubted } from "./doubts.ts";
 import type { Moment } from "./levels.ts";
+import { PanelHead } from "./panel-head.tsx";
 import type { PoolView } from "./pools.ts";
+import { PriceDoubt } from "./price-doubt.tsx";
 import { describeShare, formatChance } from "./words.ts";
 
 interface Props {
@@ -17,13 +18,11 @@ interface Props {
 /** What the pool has lent, and what falls of the prices would do to it. */
 export function Stake({ pool, overview: { totals, loans }, moment }: Props) {
   const names = Object.fromEntries(pool.assets.map(({ address = "", name }) => [address, name]));
-  const isInDoubt = listOpenAlerts(pool, moment).some(
-    (alert) => alert.rule !== "undone" && !isOfOwnRule(alert),
-  );
+  const isInDoubt = listDoubted(pool, moment).length > 0;
 
   return (
     <section class="panel stake">
-      <h2>At stake</h2>
+      <PanelHead isLagging={pool.lags.totals || pool.lags.loans}>At stake</PanelHead>
       <dl class="totals">
         <div>
           <dt>Supplied</dt>
@@ -35,6 +34,7 @@ export function Stake({ pool, overview: { totals, loans }, moment }: Props) {
         </div>
         {!isInDoubt && <LossRisk pool={pool} moment={moment} />}
       </dl>
+      <PriceDoubt pool={pool} moment={moment} effect="more may be at stake" />
       {loans.last === null ? (
         <p class="doubt">
           {loans.hasFailed ? "This node could not read the loans" : "This node is still reading the loans"},
@@ -43,9 +43,6 @@ export function Stake({ pool, overview: { totals, loans }, moment }: Props) {
       ) : (
         <>
           {loans.last.judgedShare > 0 && <Falls {...loans.last} />}
-          {isInDoubt && (
-            <p class="small doubt">These figures use the pool's own prices, so more may be at stake.</p>
-          )}
           <Basis figures={loans.last} names={names} />
         </>
       )}

@@ -5,6 +5,7 @@ import type { MarketState } from "../../committee/page/types.ts";
 import { currentScoreOf } from "../at-risk.ts";
 import { percent, price, span, usd, withNames } from "../format.ts";
 import { describeOutflow } from "../outflow.ts";
+import { describeDoubt, listDoubted } from "./doubts.ts";
 import {
   compareLevels,
   hasLostPeg,
@@ -54,11 +55,13 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
       ? [["unknown", "This page gets no news from the node or the chain."] as const]
       : []),
     ...findAlerts(pool, situation),
+    ...findDoubts(pool, situation),
     ...addAge(findFalls(pool), pool.overview?.totals.last, situation),
     ...findLosses(pool, situation),
     ...findStops(pool, situation),
     ...findScores(pool, situation),
     ...addAge(findStrains(pool), pool.overview?.totals.last, situation),
+    ...findFunds(pool),
     ...(situation.isRecording ? [] : findGaps(pool, situation)),
   ].sort(([a], [b]) => compareLevels(a, b));
 
@@ -66,7 +69,7 @@ export function judgePool(pool: PoolView, situation: Situation): Verdict {
   return {
     level,
     title: TITLES[level],
-    findings: level === "calm" ? describeCalm(pool) : findings.map(([, text]) => text),
+    findings: [...(level === "calm" ? describeCalm(pool) : []), ...findings.map(([, text]) => text)],
   };
 }
 
@@ -102,6 +105,16 @@ function findAlerts(pool: PoolView, situation: Situation): Finding[] {
     ...(outflow ? [["danger", `${describeOutflow(outflow)}.`] as const] : []),
     ...findOwnTrips(situation),
   ];
+}
+
+/** A price can be in doubt without an alert of its own. */
+function findDoubts(pool: PoolView, situation: Situation): Finding[] {
+  const alerts = listOpenAlerts(pool, situation);
+  const doubted = listDoubted(pool, situation).filter(
+    ({ address }) => !alerts.some(({ asset }) => asset === address),
+  );
+
+  return doubted.length === 0 ? [] : [["unknown", `${describeDoubt(doubted)}.`]];
 }
 
 /** A trip that concerns no listed asset has no alert, so nothing says which pool it spares. */
@@ -160,6 +173,19 @@ function findStops({ assets, restrictions }: PoolView, { now }: Situation): Find
 
   const since = first.cause === null ? "" : ` That began ${span(now - first.cause.time)} ago.`;
   return [["caution", `${withNames(first.title, {})}.${since}`]];
+}
+
+/** What is unusual without being a restriction is told, but leaves the level as it is. */
+function findFunds({ funds = [] }: PoolView): Finding[] {
+  if (funds === null) return [["unknown", "This node has not read how the rewards and the treasury stand."]];
+
+  return funds.flatMap(({ title, ending, restriction, isUnread, isUnusual }): Finding[] => {
+    const state = `${withNames(title, {})}.`;
+    if (isUnread) return [["unknown", state]];
+    if (restriction !== undefined) return [["caution", state]];
+
+    return isUnusual ? [["calm", `${state} ${withNames(ending, {})}`]] : [];
+  });
 }
 
 /** What lasts longer than the day on which it came. */

@@ -1,4 +1,5 @@
 import { RISK_NAMES, sentence } from "../../committee/lib/words.ts";
+import type { FundState } from "../../committee/page/timeline/types.ts";
 import type { MarketState } from "../../committee/page/types.ts";
 import { chanceOf, count, exactly, listNames } from "../format.ts";
 import { STOP_NAMES } from "./levels.ts";
@@ -25,8 +26,21 @@ export const formatChance = (market: MarketState, scoreBps: number): string =>
 /** Rounded down, so that a part is never called the whole. */
 export const describeShare = (share: number): string => exactly(Math.floor(share * 1e3) * 10);
 
-/** Every restriction in a few words, such as "Frozen: LINK" and "LTV cut: 12 assets". */
-export const summarizeRestrictions = ({ restrictions }: PoolView): string[] =>
+const FUND_NAMES: Readonly<Record<NonNullable<FundState["restriction"]>, string>> = {
+  suspended: "Rewards suspended",
+  stopped: "Rewards stopped",
+  moved: "Treasury moved",
+};
+
+/** Every restriction in a few words, such as "Frozen: LINK", "LTV cut: 12 assets" and "Rewards suspended". */
+export const summarizeRestrictions = (pool: PoolView): string[] => [
+  ...summarizeLimits(pool),
+  ...new Set(
+    pool.funds?.flatMap(({ restriction }) => (restriction === undefined ? [] : FUND_NAMES[restriction])),
+  ),
+];
+
+const summarizeLimits = ({ restrictions }: PoolView): string[] =>
   Object.entries(STOP_NAMES).flatMap(([kind, words]) => {
     const names = new Set(restrictions?.filter((one) => one.kind === kind).map(({ name }) => name));
 

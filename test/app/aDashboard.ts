@@ -7,6 +7,7 @@ import type {
   Totals,
 } from "../../committee/page/dashboard/types.ts";
 import type {
+  FundState,
   LossSum,
   Restriction,
   TimelineEntry,
@@ -30,11 +31,11 @@ export interface Changes {
   /** Of WETH, which is the first market. */
   readonly market?: Partial<MarketState>;
   readonly reserve?: Partial<ReserveState>;
-  readonly totals?: Partial<Totals & { time: number }>;
+  readonly totals?: Partial<Totals & { block: number; time: number }>;
   readonly haveTotalsFailed?: boolean;
   readonly scoreBps?: number;
   readonly scoreAge?: number;
-  readonly loans?: Partial<LoanFigures & { time: number }> | null;
+  readonly loans?: Partial<LoanFigures & { block: number; time: number }> | null;
   readonly state?: Partial<PageState>;
   readonly timeline?: Partial<TimelineState>;
   readonly markets?: number;
@@ -63,6 +64,24 @@ export const aRestriction = (secondsAgo: number, more: Partial<Restriction> = {}
   ending: { sentence: "Only a vote of the DAO ends it.", calls: ["setReserveFreeze(WETH, false)"] },
   ...more,
 });
+
+/** As they stand after a crash. */
+export const HELD_FUNDS: readonly FundState[] = [
+  {
+    kind: "rewards",
+    title: "The rewards in RWD for aWETH are suspended",
+    isUnusual: true,
+    restriction: "suspended",
+    ending: "They resume once the fall risk of WETH is low.",
+  },
+  {
+    kind: "treasury",
+    title: "The treasury has 0 USDC in lendUSDC, and 500,000 USDC in the refuge safeUSDC",
+    isUnusual: true,
+    restriction: "moved",
+    ending: "The funds return once the fall risk of WETH is low.",
+  },
+];
 
 const NO_LOSS: LossSum = { count: 0, unvalued: 0, amount: 0, cost: 0 };
 
@@ -123,6 +142,7 @@ export function someAnswers(changes: Changes = {}): Answers {
       bandsBps: [6_00, 12_00, 20_00, 45_00],
       alarmBps: 45_00,
       ltv: { nowBps: 80_00, calmBps: 80_00 },
+      baselineBps: 2_00,
       movedBy: [
         { group: "volatility today", bps: 16_00 },
         { group: "jumps and falls", bps: -8_00 },

@@ -3,8 +3,19 @@ import { listLtvs } from "../../app/markets/ltvs.ts";
 import { listPools } from "../../app/markets/pools.ts";
 import { judgePool } from "../../app/markets/verdict.ts";
 import type { Verdict } from "../../app/markets/verdict.ts";
+import type { WatchedState } from "../../committee/jobs/tripwires/types.ts";
 import { chooseChange } from "../../committee/page/dashboard/prices.ts";
-import { DAY, aRestriction, aStuckFeed, anEntry, someAnswers, someLosses } from "./aDashboard.ts";
+import type { PageState } from "../../committee/page/types.ts";
+import {
+  DAY,
+  HELD_FUNDS,
+  POOL,
+  aRestriction,
+  aStuckFeed,
+  anEntry,
+  someAnswers,
+  someLosses,
+} from "./aDashboard.ts";
 import type { Changes } from "./aDashboard.ts";
 
 function judge(changes: Changes, isOutdated = false): Verdict {
@@ -16,6 +27,51 @@ function judge(changes: Changes, isOutdated = false): Verdict {
 
 const RETIRED = { loans: { collaterals: {} }, reserve: { suppliedUsd: 0, borrowedUsd: 0 } };
 const OLD_FREEZE = { timeline: { restrictions: [aRestriction(0, { cause: null })] } };
+
+const UNUSUAL_REWARDS = {
+  kind: "rewards",
+  title: "They flow",
+  isUnusual: true,
+  ending: "They are due to stop.",
+} as const;
+
+function anEarlyGap(): Partial<PageState> {
+  const tripwires = aStuckFeed().tripwires!;
+  const { asset, name, prices } = tripwires.alerts[0]!;
+  const watched = { pool: POOL, asset, name, earlyGap: prices! } as WatchedState;
+
+  return { tripwires: { ...tripwires, alerts: [], assets: [watched] } };
+}
+
+describe("The parts of Markets that are being updated", () => {
+  const cases: readonly (readonly [when: string, Changes, lagging: readonly string[]])[] = [
+    ["nothing has happened since the reading", { timeline: { block: 9, entries: [anEntry(0)] } }, []],
+    [
+      "the pool has a newer entry",
+      { timeline: { entries: [anEntry(0, { block: 2 })] } },
+      ["totals", "loans"],
+    ],
+    ["only another pool has", { timeline: { entries: [anEntry(0, { block: 2, pool: null })] } }, []],
+    [
+      "newer entries of others may hide one",
+      { timeline: { entries: [anEntry(0, { block: 2, pool: null })], next: "older" } },
+      ["totals", "loans"],
+    ],
+    ["a score is newer", { scoreAge: -60 }, ["totals", "loans"]],
+    ["the totals are read first", { totals: { block: 2 } }, ["loans"]],
+    ["the timeline is behind", { timeline: { block: 0 } }, ["losses"]],
+  ];
+
+  for (const [when, changes, lagging] of cases)
+    it(`are ${lagging.join(" and ") || "none"} if ${when}`, () => {
+      const { state, ...answers } = someAnswers(changes);
+      const { lags } = listPools({ ...answers, markets: state.markets, now: state.block.time })[0]!;
+
+      expect(Object.entries(lags).flatMap(([part, isLagging]) => (isLagging ? part : []))).to.deep.equal(
+        lagging,
+      );
+    });
+});
 
 describe("A day's change of a price", () => {
   const moves = [null, 5_00, 0, -1_50, -7_00, -10_00, -30_00];
@@ -197,6 +253,32 @@ describe("The verdict on a pool", () => {
       { timeline: someLosses({}, false) },
       "unknown",
       /last day's write-offs/,
+    ],
+    [
+      "the rewards are suspended, and the treasury has moved",
+      { timeline: { funds: HELD_FUNDS } },
+      "caution",
+      /rewards in RWD for aWETH are suspended.*500,000 USDC in the refuge/,
+    ],
+    ["they are unread", { timeline: { funds: null } }, "unknown", /the rewards and the treasury/],
+    [
+      "one gate is unread",
+      { timeline: { funds: [{ ...UNUSUAL_REWARDS, title: "It is unread", isUnread: true }] } },
+      "unknown",
+      /It is unread/,
+    ],
+    [
+      "the rewards flow, but are due to stop",
+      { timeline: { funds: [UNUSUAL_REWARDS] } },
+      "calm",
+      /due to stop/,
+    ],
+    ["a price is in doubt before any alert", { state: anEarlyGap() }, "unknown", /price of WETH is in doubt/],
+    [
+      "loans are due at a stuck price",
+      { state: aStuckFeed(), loans: { dueUsd: 90_000 } },
+      "danger",
+      /liquidated now, at prices that are in doubt/,
     ],
     ["loans are due", { loans: { dueUsd: 90_000 } }, "danger", /can be liquidated now/],
     ["score and spread reach the alarm level", { scoreBps: 41_00 }, "danger", /alarm level/],

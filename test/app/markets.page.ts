@@ -1,9 +1,19 @@
 import { expect } from "chai";
 import { toBeHex } from "ethers";
+import type { Page } from "playwright-core";
 import { RULE_NAMES } from "../../committee/jobs/tripwires/rules.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import type { PageInput } from "../../committee/page/listener.ts";
-import { DAY, POOL, aRestriction, aStuckFeed, anEntry, someAnswers, someLosses } from "./aDashboard.ts";
+import {
+  DAY,
+  HELD_FUNDS,
+  POOL,
+  aRestriction,
+  aStuckFeed,
+  anEntry,
+  someAnswers,
+  someLosses,
+} from "./aDashboard.ts";
 import type { Changes } from "./aDashboard.ts";
 import { LOOKS, expectOnFirstScreen, expectUsable, says, textOf, visit } from "./browser.ts";
 
@@ -23,6 +33,11 @@ function createRoutes(changes: Changes): PageInput["routes"] {
     "/api/prices": () => Promise.resolve(past),
   };
 }
+
+const readPanel = async (page: Page, title: string | RegExp): Promise<string> =>
+  (
+    await page.locator(".panel, .card", { has: page.getByRole("heading", { name: title }) }).innerText()
+  ).replaceAll(/\s+/g, " ");
 
 describe("The tab Markets", () => {
   const cut = aRestriction(HOUR, { kind: "lowered-ltv", title: "WETH's LTV is cut" });
@@ -109,6 +124,147 @@ describe("The tab Markets", () => {
       await page.getByText("hour by hour").click();
       await says(page, "no measured saving");
       await expectUsable(page);
+    });
+  });
+
+  it("says of every figure that rests on a stuck price that it does, also of another asset's and the pool's", () => {
+    const { markets } = someAnswers().state;
+    const losses = [...markets, { ...markets[0]!, name: POOL }].map(({ asset, ...market }, i) => ({
+      ...market,
+      ...(market.name !== POOL && { asset: asset! }),
+      id: toBeHex(100 + i, 32) as Hex,
+      kind: "pool" as const,
+      score: { ...market.score!, scoreBps: 0 },
+    }));
+    const state = { ...aStuckFeed(), markets: [...markets, ...losses] };
+    const doubt = "The pool's price of WETH is in doubt";
+
+    return visit(
+      { path: "markets", routes: createRoutes({ state, timeline: someLosses({}) }) },
+      async (page) => {
+        await says(page, "At stake");
+        for (const title of ["At stake", /^Lost/]) expect(await readPanel(page, title)).to.include(doubt);
+        expect(await readPanel(page, "WETH"))
+          .to.include("USD 2,000.00, in doubt")
+          .and.include("USD 5M at a price in doubt");
+        expect((await readPanel(page, "TOKEN-1")).match(/\w+ risk [^A-Z]*in doubt|in doubt/g)).to.deep.equal([
+          "Loss risk < 0.2 % at a price in doubt",
+        ]);
+
+        await page.getByRole("link", { name: "WETH" }).click();
+        await says(page, "Liquidatable now");
+        for (const title of ["History", "Fall risk of WETH", "Loss risk of WETH", "Loans by distance"])
+          expect(await readPanel(page, title)).to.include(doubt);
+        expect(await textOf(page)).not.to.include("no loans");
+        await expectUsable(page);
+
+        await page.evaluate((id) => (location.hash = `#/markets/${id}`), losses[2]!.id);
+        await says(page, "The pool's loss risk");
+        expect(await readPanel(page, "Loss risk of the pool")).to.include(doubt);
+      },
+    );
+  });
+
+  it("says that the stake is being updated while it is from before repayments that Lost counts", () => {
+    const timeline = { ...someLosses({}), block: 5, entries: [anEntry(0, { kind: "repayment", block: 5 })] };
+    const routes = { ...createRoutes({ timeline }) };
+    let block = 1;
+    routes["/api/dashboard"] = () =>
+      Promise.resolve(
+        someAnswers({ totals: { block, time: Date.now() }, loans: { block, time: Date.now() } }).dashboard,
+      );
+
+    return visit({ path: "markets", routes, prepare: (page) => page.clock.install() }, async (page) => {
+      await says(page, "Early repayments: 7");
+      for (const title of ["At stake", "WETH"])
+        expect(await readPanel(page, title)).to.include("Being updated");
+      expect(await page.locator(".headline").innerText()).to.include("Being updated");
+      expect(await readPanel(page, /^Lost/)).not.to.include("Being updated");
+      await expectUsable(page);
+
+      block = 5;
+      await page.clock.runFor(10_500);
+      await page.getByText("being updated").first().waitFor({ state: "detached" });
+    });
+  });
+
+  it("names suspended rewards and a moved treasury in its verdict, and keeps the losses on a phone's first screen", () => {
+    const timeline = { ...someLosses({ amount: 221_357 }), restrictions: [cut], funds: HELD_FUNDS };
+    const routes = createRoutes({
+      market: { priceUsd: 1_700 },
+      totals: { writtenOffUsd: 221_357 },
+      timeline,
+    });
+
+    return visit({ path: "markets", routes }, async (page) => {
+      for (const text of ["LTV cut: WETH", "Rewards suspended", "Treasury moved", /^Written off/])
+        await expectOnFirstScreen(page, text);
+    });
+  });
+
+  it("says which fall a card's risk means, and leads from a calm day to this node's own score", () =>
+    visit({ path: "markets", routes: createRoutes({}) }, async (page) => {
+      await says(page, "At stake");
+      expect(await readPanel(page, "WETH")).to.include("the price falls by 3.6 % or more within 1 day");
+
+      await page.getByRole("link", { name: "WETH" }).click();
+      await says(page, "Why this node's model says 10.0 %");
+      expect(await readPanel(page, "Fall risk of WETH"))
+        .to.include("The committee's 3 % is the median")
+        .and.match(/On a calm day 2.0 % .* \+16.0 .* −8.0 This node's model 10.0 %/);
+    }));
+
+  it("opens an hour's liquidations, each with its transaction", () => {
+    const aSale = (secondsAgo: number) =>
+      anEntry(secondsAgo, { kind: "liquidation", action: `Sale ${secondsAgo}.` });
+    const sum = { ...aSale(1), action: "Liquidated 3 times in this hour.", folded: { hour: HOUR, count: 3 } };
+    const parts = [aSale(1), anEntry(2, { kind: "write-off" }), aSale(3), aSale(4)];
+    const routes = { ...createRoutes({}) };
+    routes["/api/timeline"] = (query) =>
+      Promise.resolve(
+        someAnswers({ timeline: { entries: query.get("hour") === String(HOUR) ? parts : [sum] } }).timeline,
+      );
+
+    return visit({ path: "markets", routes }, async (page) => {
+      await page.getByText("All 3 liquidations").click();
+      await says(page, "Sale 4.");
+
+      expect((await page.locator(".action-log li li code").allTextContents()).map(Number)).to.deep.equal([
+        1, 3, 4,
+      ]);
+      await expectUsable(page);
+    });
+  });
+
+  it("shows price, score and actions on one chart above a wide screen's fold, beside tables that fill their panels", () => {
+    const timeline = {
+      ...someLosses({ amount: 221_357 }),
+      restrictions: [cut],
+      funds: HELD_FUNDS,
+      entries: [anEntry(HOUR)],
+    };
+    const routes = createRoutes({
+      market: { priceUsd: 1_700 },
+      totals: { writtenOffUsd: 221_357 },
+      timeline,
+    });
+
+    return visit({ path: "markets", routes, ...LOOKS[1] }, async (page) => {
+      await page.locator(".u-over").nth(2).waitFor();
+      expect((await page.locator(".legend").allInnerTexts()).join()).to.match(
+        /Price USD\s1,700[^]*Fall risk[^]*LTV/,
+      );
+      for (const text of ["Each mark is an action", "Early repayments: 7", "74K"])
+        await expectOnFirstScreen(page, text);
+
+      for (const panel of [".lost", ".stake"]) {
+        const measure = async (selector: string) => (await page.locator(selector).boundingBox())!.width;
+        expect((await measure(`${panel} table`)) / (await measure(panel))).to.be.above(0.85);
+      }
+      await expectUsable(page);
+
+      await page.getByLabel("History of").selectOption("TOKEN-1");
+      await page.locator(".legend").getByText("USD 2,000.00").waitFor();
     });
   });
 

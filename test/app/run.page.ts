@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { compact, utc } from "../../app/format.ts";
 import type { Line } from "../../app/run.ts";
 import { readRecording } from "../../scripts/demo/page.ts";
 import { aBorrower, aLoan, aProtection } from "./aBorrower.ts";
@@ -38,6 +39,7 @@ describe("The page of a run", () => {
     return visit({ shows: "run", routes, path: "markets" }, async (page) => {
       await says(page, "Open an asset for its last days.");
       expect(await page.getByText("new loans get smaller").count()).to.equal(0);
+      await says(page, "This recording does not tell the pool's bad debt");
     });
   });
 
@@ -55,6 +57,28 @@ describe("The page of a run", () => {
 
       await says(page, `−${fall} % in a day`);
       await says(page, "The pool is in danger");
+    });
+  });
+
+  it("steps through a recording by buttons, and names its pool and its bad debt under Markets", () => {
+    const lines = readRecording("docs/recordings/black-thursday.jsonl.gz") as readonly Line[];
+    const hours = lines.filter((line) => line.kind === "hour");
+    const badDebt = compact(Math.round(hours.at(-1)!.guarded!.badDebtUsd));
+
+    return visit({ shows: "run", routes: routesOf(() => lines), path: "markets" }, async (page) => {
+      await says(page, "The simulated Aave pool");
+      expect(await page.getByRole("row", { name: "Bad debt" }).innerText()).to.include(badDebt);
+
+      const slider = page.getByRole("slider");
+      expect((await slider.boundingBox())!.width).to.be.above(300);
+      for (const name of ["One step back", "One step back", "One step on"])
+        await page.getByRole("button", { name }).click();
+      expect(Number(await slider.inputValue())).to.equal(hours.length - 2);
+      await expectUsable(page);
+
+      await slider.fill("0");
+      await page.getByRole("button", { name: "One step back" }).press("Enter");
+      await says(page, utc(hours[0]!.hour));
     });
   });
 

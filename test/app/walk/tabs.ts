@@ -113,7 +113,7 @@ export class OpenTabs {
   async #compareMarkets(facts: Facts): Promise<string[]> {
     const page = await this.#findTab("markets");
     const pool = await readPoolFacts(this.#contracts, facts);
-    const firstScreen = readPoolClaims(await readText(page.locator(".headline, .pair")));
+    const firstScreen = readPoolClaims(await readText(page.locator(".headline, .stake, .in-force")));
 
     const compared = pool.reserves.map(async (reserve) => {
       const card = page.getByRole("listitem", { name: reserve.symbol, exact: true });
