@@ -6,6 +6,7 @@ import type { MarketState } from "../../committee/page/types.ts";
 /** What the screen shows beside a market's score. */
 export interface ShownMarket extends Pick<MarketState, "members" | "pool"> {
   readonly movedBy: MarketState["movedBy"];
+  readonly baselineBps: MarketState["baselineBps"];
   /** The round that these are of; null where the node does not say. */
   readonly round: number | null;
 }
@@ -46,14 +47,16 @@ const listCauses = (causes: NonNullable<MarketState["movedBy"]>): string =>
     .toSorted()
     .join();
 
-function checkCauses({ movedBy }: ShownMarket, check: CheckState): Answer | null {
+function checkCauses({ movedBy, baselineBps }: ShownMarket, check: CheckState): Answer | null {
   if (movedBy === undefined) return null;
 
   const explanation = findExplanation(check);
   if (explanation === undefined)
     return unknown("The node has given no signed explanation for the bars on this page.");
 
-  return listCauses(movedBy) === listCauses(explanation.attribution?.attributions ?? [])
+  const { attributions = [], baselineBps: signedBps } = explanation.attribution ?? {};
+
+  return listCauses(movedBy) === listCauses(attributions) && baselineBps === signedBps
     ? fine("The bars on this page are those of that explanation.")
     : wrong("The bars on this page are not those of the signed explanation.");
 }
@@ -71,8 +74,7 @@ function checkLosses({ pool }: ShownMarket, check: CheckState): Answer | null {
   if (pool === null) return null;
 
   const signed = findExplanation(check)?.pool;
-  if (signed == null)
-    return unknown("The node has given no signed explanation for the losses on this page.");
+  if (signed == null) return unknown("The node has given no signed explanation for the losses on this page.");
 
   return listLosses(pool) === listLosses(signed)
     ? fine("The losses on this page are those of that explanation.")
