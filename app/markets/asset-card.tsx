@@ -57,7 +57,7 @@ export function Price({ pool, asset, moment }: AssetProps) {
   return (
     <p class="price">
       {priceUsd === null ? "price unknown" : price(priceUsd)}
-      {isDoubted(pool, asset, moment) && ", in doubt"}
+      {isDoubted(pool, asset, moment) && " (in doubt)"}
       <b class={rateMove(asset)}>
         {changeBps === null
           ? "change unknown"

@@ -145,7 +145,7 @@ describe("The tab Markets", () => {
         await says(page, "At stake");
         for (const title of ["At stake", /^Lost/]) expect(await readPanel(page, title)).to.include(doubt);
         expect(await readPanel(page, "WETH"))
-          .to.include("USD 2,000.00, in doubt")
+          .to.include("USD 2,000.00 (in doubt)")
           .and.include("USD 5M at a price in doubt");
         expect((await readPanel(page, "TOKEN-1")).match(/\w+ risk [^A-Z]*in doubt|in doubt/g)).to.deep.equal([
           "Loss risk < 0.2 % at a price in doubt",

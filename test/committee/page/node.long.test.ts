@@ -96,6 +96,10 @@ describe("The page of a node on the real contracts", function () {
     expect(markets[1]!.score).to.include({ contributors: 5, status: "fresh" });
     expect(markets[1]!.priceUsd).to.be.within(190, 210);
     expect(markets[1]!.members).to.have.length(5);
+    expect(
+      markets[1]!.members.map(({ scoreBps }) => scoreBps),
+      "the explanation leads from a calm day to a member's score",
+    ).to.include(markets[1]!.movedBy!.reduce((sum, { bps }) => sum + bps, markets[1]!.baselineBps!));
     expect(told).to.include({ members: 7, needed: 5 });
     expect(told.seats.map(({ silentFor }) => silentFor > 0)).to.deep.equal([
       false,

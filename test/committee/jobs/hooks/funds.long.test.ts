@@ -125,8 +125,9 @@ describe("The nodes' calls of an incentive gate", () => {
 
     await play(HIGH);
 
-    const { title, cause } = (await readMarkets(hooks))[0]!;
+    const { title, cause, restriction } = (await readMarkets(hooks))[0]!;
     expect(title).to.match(/ are suspended$/);
+    expect(restriction).to.equal("suspended");
     expect(`${cause?.action} ${cause?.reason}`).to.match(/^Suspended the rewards .* was 60\.0\s%\.$/);
   });
 
@@ -422,7 +423,8 @@ describe("The nodes' calls of the treasury", () => {
 
     for (const bps of [HIGH, HIGH]) await play(bps);
 
-    const { cause } = (await readMarkets(hooks))[0]!;
+    const { cause, restriction } = (await readMarkets(hooks))[0]!;
+    expect(restriction).to.equal("moved");
     expect(cause?.action).to.match(/^Moved 400\s.* to the refuge /);
     expect(cause?.reason).to.contain("at or above its limit");
   });
