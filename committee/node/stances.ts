@@ -4,6 +4,7 @@ import { z } from "zod";
 import type { Config } from "../config.ts";
 import type { Channels } from "../consensus/network/channels.ts";
 import type { Transport } from "../consensus/network/transport.ts";
+import { termsOf } from "../jobs/tripwires/own-rules/rule.ts";
 import type { OwnRule } from "../jobs/tripwires/own-rules/rule.ts";
 import { RULE_NAMES } from "../jobs/tripwires/rules.ts";
 import type { WatchedState } from "../jobs/tripwires/types.ts";
@@ -23,7 +24,7 @@ const NOTHING = "{}";
 const keyOf = ({ pool, asset }: WatchedState): string => id(pool + asset).slice(2, 18);
 
 /** Members count each other only for a rule with the same terms. */
-const keyOfRule = (rule: OwnRule): string => id(JSON.stringify(rule)).slice(2, 18);
+const keyOfRule = (rule: OwnRule): string => id(JSON.stringify([termsOf(rule), rule.assets])).slice(2, 18);
 
 export class Stances implements NodeJob {
   readonly #member: number;

@@ -2,7 +2,7 @@
 import { describeShortage } from "../../consensus/quorum/shortage.ts";
 import type { CommitteeStatus, MemberStatus, NetworkStatus } from "./types.ts";
 
-type Committee = Pick<CommitteeStatus, "members" | "needs">;
+type Committee = Pick<CommitteeStatus, "members" | "needs" | "round">;
 
 const GATE_UNHEARD =
   "A gate signs only when there is a proposal, so the chain does not tell whether its members run. Add --node with a member's address.";
@@ -31,30 +31,32 @@ function listShortages(
     : [`None of the members that ${who} has the gas for a freeze.`];
 }
 
-/** @param oldestRound that of the oldest report that is still fresh; null for a gate, which has no rounds */
-export function listMemberProblems(committee: Committee, oldestRound: number | null): string[] {
+export function listMemberProblems(committee: Committee): string[] {
   if (committee.members.length === 0) return ["The DAO has not configured the committee yet."];
 
   const ofAll = listShortages(committee, "may sign", () => true);
   if (ofAll.length > 0) return ofAll;
-  if (oldestRound === null) return [GATE_UNHEARD];
+  if (committee.round === null) return [GATE_UNHEARD];
 
-  const ofSigning = listShortages(
-    committee,
-    "have signed a fresh report",
-    ({ lastRound }) => typeof lastRound === "number" && lastRound >= oldestRound,
-  );
+  const ofSigning = listShortages(committee, "have signed a fresh report", ({ isSigning }) => isSigning);
 
   return ofSigning.length > 0 && committee.members.some(({ lastRound }) => lastRound === null)
     ? ["The endpoint does not give the last reports, so it is not known whether a quorum signs."]
     : ofSigning;
 }
 
+/** A gate's members sign only when there is a proposal, so being connected is all that they can show. */
 export function addNetwork(status: CommitteeStatus, network: NetworkStatus): CommitteeStatus {
+  const isGate = status.round === null;
+  const isRunning = ({ member, isSigning }: MemberStatus): boolean =>
+    network.connected.includes(member) && (isGate || isSigning);
+
   const problems = [
     ...status.problems.filter((problem) => problem !== GATE_UNHEARD),
-    ...listShortages(status, "are connected to this node", ({ member }) =>
-      network.connected.includes(member),
+    ...listShortages(
+      status,
+      isGate ? "are connected to this node" : "sign and are connected to this node",
+      isRunning,
     ),
   ];
 

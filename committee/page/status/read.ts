@@ -86,6 +86,7 @@ export async function readStatus(
       : { markets: [], restrictions: [], due: [], needs: [], problems: [] },
   ]);
 
+  const oldestRound = roster ? Number((head.timestamp - roster.maxAge) / roster.roundLength) : Infinity;
   const members = seats.members.map(({ index, signer, operator, modelHash, suspended }) => ({
     member: index,
     signer,
@@ -94,6 +95,7 @@ export async function readStatus(
     isSuspended: suspended,
     isModelRetired: !suspended && rosters[index] === null,
     lastRound: lastRounds?.get(signer) ?? null,
+    isSigning: Number(lastRounds?.get(signer)) >= oldestRound,
     gas: gas[index] ?? null,
   }));
   const needs = [
@@ -106,7 +108,6 @@ export async function readStatus(
     ...findings.needs,
   ];
   const round = roster && Number(head.timestamp / roster.roundLength);
-  const oldestRound = roster && Number((head.timestamp - roster.maxAge) / roster.roundLength);
 
   return {
     block: { number: Number(head.number), time: Number(head.timestamp) },
@@ -117,7 +118,7 @@ export async function readStatus(
     needs,
     problems: [
       ...listHeadProblems(head, chainId),
-      ...listMemberProblems({ members, needs }, oldestRound),
+      ...listMemberProblems({ members, needs, round }),
       ...findings.problems,
     ],
   };

@@ -29,6 +29,8 @@ export interface MemberStatus {
   readonly isModelRetired: boolean;
   /** Of the reports on the chain. "none" is no signature in the last 24 rounds. */
   readonly lastRound: number | "none" | null;
+  /** Whether it is known to have signed a report that is still fresh. */
+  readonly isSigning: boolean;
   /** `balance` is in the chain's currency. */
   readonly gas: { readonly address: Hex; readonly balance: string; readonly paysForFreeze: boolean } | null;
 }

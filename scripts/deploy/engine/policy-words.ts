@@ -40,14 +40,14 @@ const listBits = (mask: bigint): string[] =>
 
 function describeSteward(policy: ICollateralSteward.PolicyStructOutput, { name }: PolicyAsset): string[] {
   const { rules, bands, ramp, eModes } = policy;
-  const moved = rules.flatMap((rule, place) =>
+  const moved = [...rules].flatMap((rule, place) =>
     rule.anchor === 0n ? [] : { rule, place, what: PARAMETERS[place] ?? "" },
   );
   const isRatio = (place: number): boolean => place < 2;
   const showValue = (value: bigint, place: number): string =>
     isRatio(place) ? percent(value) : `${value.toLocaleString("en-US")} of the pool's units`;
 
-  const ofBands = bands.map(({ enter, exit, targets }) => {
+  const ofBands = [...bands].map(({ enter, exit, targets }) => {
     const lowered = moved.map(
       ({ place, what }) => `the ${what} to ${showValue(targets[place] ?? 0n, place)}`,
     );
@@ -91,7 +91,7 @@ function describeSteward(policy: ICollateralSteward.PolicyStructOutput, { name }
 
 function describeGuardian(policy: IPauseGuardian.PolicyStructOutput, { name }: PolicyAsset): string[] {
   const { rungs, emergency, budget, budgetPeriod, silence } = policy;
-  const onScores = rungs.flatMap(({ enter, exit, dwell, minContributors }, place) =>
+  const onScores = [...rungs].flatMap(({ enter, exit, dwell, minContributors }, place) =>
     enter === 0n
       ? []
       : `For ${name}, the guardian may ${RUNGS[place] ?? ""} after ${count(dwell, "round")} with a score of ${percent(enter)} or more from ${count(minContributors, "member")}, and again only once the score was below ${percent(exit)}.`,
@@ -121,7 +121,7 @@ function describeCaps(
   const ofSides = Object.entries({ supply, borrow }).flatMap(([side, rule]) =>
     rule.ceiling === 0n
       ? []
-      : `The ${side} cap of ${name} stays ${percent(rule.roomBps)} above what is used, at least ${amount(rule.minRoom)}, and never exceeds ${amount(rule.ceiling)}. It rises by ${percent(rule.refillBps)} of that headroom in ${span(rule.refillPeriod)}.`,
+      : `The ${side} cap of ${name} stays ${percent(rule.roomBps)} or at least ${amount(rule.minRoom)} above what is used, and never exceeds ${amount(rule.ceiling)}. It rises by ${percent(rule.refillBps)} of that headroom in ${span(rule.refillPeriod)}.`,
   );
 
   return [
@@ -141,6 +141,7 @@ const describeDeleverager = (
     : `As the score of the market ${marketId} goes from ${percent(calm)} to ${percent(alarm)}, loans against ${name} are repaid earlier, within each borrower's own bounds.`,
 ];
 
+/** They copy each list first, because `flatMap` on a `Result` of ethers begins with a stray item. */
 const DESCRIBERS: Readonly<Record<string, (policy: never, asset: PolicyAsset) => string[]>> = {
   CollateralSteward: describeSteward,
   PauseGuardian: describeGuardian,

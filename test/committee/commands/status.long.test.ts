@@ -151,6 +151,16 @@ describe("The commands that read the DAO's record", () => {
       expect(listProblems(() => ({ modelHash: "0x01" }))).to.contain("models, and they have 1");
     });
 
+    it("counts a member of a committee with rounds only if it both signs and is connected", async () => {
+      const gate = await look();
+      const members = gate.members.map((one) => ({ ...one, isSigning: one.member < 5 }));
+      const listProblems = (...connected: number[]): readonly string[] =>
+        addNetwork({ ...gate, round: 1, members }, { connected, assets: [] }).problems;
+
+      expect(listProblems(0, 1, 2, 3, 4)).to.deep.equal([]);
+      expect(listProblems(0, 1, 2, 3, 5).join()).to.contain("it takes 5 members, and they have 4");
+    });
+
     it("finds a set of members enough for a freeze exactly if the guardian takes its order", async () => {
       const { guardian, id, policy, raise } = world.suite;
       await guardian.setPolicy(id, { ...(await policy()), emergency: { ...AN_EMERGENCY, signers: 6 } });

@@ -1,17 +1,15 @@
 // Whether a pool's price is proven wrong, proven right, or neither. Only the first renews a hold, and only the second ends one.
 //
 // Each reading has an error: how far the pool's price is from its reference, beyond the gap that the DAO has accepted. The
-// reference is the market. Only where no source has worked since a jump is it the price from which that jump began.
+// reference is the market. Only where no independent source has worked since a jump is it the price from which that jump began.
 // - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
 // - Right takes readings without an error.
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Jump } from "../freeze-note.ts";
-import { leastGapOf } from "../gap-limits.ts";
 import type { Seen } from "../readings.ts";
-import { gapOf, held, isGapRule, lasting, marketOf } from "../rules.ts";
+import { held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Reading, Thresholds } from "../rules.ts";
-import type { Counted } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
@@ -57,30 +55,16 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
 }
 
 /**
- * W1: a source that may rest on the feed that has jumped can deny the jump, but not confirm it. Of the market's own feed, which
- * stands in where none is named, the node does not know what it rests on. An exchange rests on the price of what it pays in.
+ * W1: only a named source that rests on no feed of the pool's price can check a jump of that price. Of the market's own feed,
+ * which stands in where none is named, the node does not know what it rests on.
  */
-function dropEchoes(
-  series: readonly Seen[],
-  watcher: Watcher,
-  asset: Hex,
-  findings: readonly Finding[],
-): Seen[] {
+function keepIndependent(series: readonly Seen[], watcher: Watcher, asset: Hex): Seen[] {
   const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
-  const limits = watcher.plan.limitsOf(asset);
-  const hasJumped = (token: Hex | undefined): boolean =>
-    findings.some((one) => one.asset === token && one.rule === "price-jump");
-  const isIndependent = ({ source }: Counted): boolean =>
-    exchanges.includes(source)
-      ? !hasJumped(watcher.judgementOf(asset)?.paidIn.get(source))
-      : feeds.includes(source) && !watcher.sharesFeed(asset, source);
+  const independent = [...feeds, ...exchanges].filter((source) => !watcher.sharesFeed(asset, source));
 
   return series.map(({ others = [], ...reading }) => ({
     ...reading,
-    others: others.filter(
-      (one) =>
-        isIndependent(one) || Math.abs(gapOf({ ...reading, others: [one] }, limits)) >= leastGapOf(limits),
-    ),
+    others: others.filter(({ source }) => independent.includes(source)),
   }));
 }
 
@@ -141,7 +125,7 @@ export class PriceVerdicts {
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const jump = findUncheckedJump(() => dropEchoes(series, watcher, asset, findings), acting, past, limits);
+    const jump = findUncheckedJump(() => keepIndependent(series, watcher, asset), acting, past, limits);
     const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
     const errorOf = (one: Reading): number =>
       measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);

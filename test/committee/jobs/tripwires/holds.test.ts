@@ -29,7 +29,7 @@ function judge(
   const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
   const series: Reading[] = [];
   const watcher = {
-    plan: { limitsOf: () => THRESHOLDS, sourcesOf: () => ({ feeds: ["0x01", DEPENDENT], exchanges: [] }) },
+    plan: { limitsOf: () => THRESHOLDS, sourcesOf: () => ({ feeds: ["0x01"], exchanges: [DEPENDENT] }) },
     sharesFeed: (_: string, source: string) => source === DEPENDENT,
     seriesOf: () => series,
   } as unknown as Watcher;
@@ -81,6 +81,23 @@ describe("The verdict on a price, by which members sign holds", () => {
     expect(fall("0x01")[1]).to.equal("right");
     for (const source of [STAND_IN, DEPENDENT])
       expect(fall(source)).to.deep.equal(["right", "too low", "right"]);
+  });
+
+  it("L6 holds a collapse for hours, whatever a dependent source says meanwhile", () => {
+    const jump = { at: 600, fromPrice: 100, hasFallen: true };
+
+    for (const source of [STAND_IN, DEPENDENT]) {
+      const said = [5, 4.6, 5, 1, 5, 30, 5, 100, 5].map((market) => ({
+        price: 5,
+        market,
+        source,
+        minutes: 20,
+      }));
+
+      expect(new Set(judge([{ price: 100, market: 100, source }, ...said], { jump }).slice(1))).to.deep.equal(
+        new Set(["too low"]),
+      );
+    }
   });
 
   it("L6 proves nothing by a rule that only alerts", () => {
