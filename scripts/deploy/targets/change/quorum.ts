@@ -14,7 +14,7 @@ interface Seating extends Readonly<Record<"faults" | "minModels" | "minOperators
 export function warnOfLostQuorum([before, , , , suspended]: Configuration, after: Seating): string[] {
   const keyOf = ({ signer, modelHash }: Seat): string => lowerHex(signer) + lowerHex(modelHash);
   const staying = after.members.filter((seat, place) => {
-    const former = before[place];
+    const former = before.at(place);
 
     return (
       ((suspended >> BigInt(place)) & 1n) === 0n && former !== undefined && keyOf(former) === keyOf(seat)
