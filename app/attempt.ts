@@ -2,11 +2,11 @@
 import { useEffect, useState } from "preact/hooks";
 import { WrongChain } from "./network.ts";
 import { recall, remember } from "./storage.ts";
-import { sentenceOf } from "./transaction.ts";
+import { RECEIPT_MS, readEnd, sentenceOf } from "./transaction.ts";
 import type { Sending, TransactionState } from "./transaction.ts";
-import { readAccount } from "./wallets.ts";
+import { findWallet, readAccount } from "./wallets.ts";
 
-/** Set while a transaction may still be mined, so that a reload or another window knows of it. */
+/** Set while a transaction may still be mined, so that a reload or another window knows of it: its chain's id, and its hash once that is known. */
 const STORAGE_KEY = "breakwater.transaction";
 /** After so long a wallet's window waits unseen, or a device is not plugged in. */
 const SILENT_MS = 8_000;
@@ -39,6 +39,10 @@ const FOREIGN: Attempt = {
   text: "A transaction was begun before this page was loaded, or in another window. It may still go through.",
 };
 
+const MINED =
+  "Your last transaction is mined. If it was only an approval, the payment itself is still to be made.";
+const REVERTED = "The chain has refused your last transaction. The network fee is spent.";
+
 const listeners = new Set<() => void>();
 let attempt: Attempt | null = recall(STORAGE_KEY) === null ? null : FOREIGN;
 let running: AbortController | null = null;
@@ -51,6 +55,25 @@ function publish(next: Attempt | null): void {
 addEventListener("storage", ({ key, newValue }) => {
   if (key === STORAGE_KEY && running === null) publish(newValue === null ? null : FOREIGN);
 });
+
+/** Watches the chain for a transaction from before this page was loaded. */
+async function resume(): Promise<void> {
+  const stored = recall(STORAGE_KEY);
+  const [chainId, hash] = stored?.split(" ") ?? [];
+  if (hash === undefined || running !== null) return;
+
+  const wallet = findWallet();
+  const end = wallet && (await readEnd(hash, { wallet, chainId: Number(chainId) }));
+  if (recall(STORAGE_KEY) !== stored) return;
+
+  if (end == null) setTimeout(() => void resume(), RECEIPT_MS);
+  else {
+    remember(STORAGE_KEY, null);
+    publish({ origin: null, phase: "over", text: end === "done" ? MINED : REVERTED });
+  }
+}
+
+void resume();
 
 export const isOpen = (one: Attempt | null): boolean => one !== null && one.phase !== "over";
 
@@ -87,7 +110,7 @@ export async function begin(
   const onState = (state: TransactionState, words = ""): void => {
     if (signal.aborted) return;
 
-    remember(STORAGE_KEY, ["asked", "sent", "unknown"].includes(state) ? state : null);
+    if (state === "asked" || state === "sent") remember(STORAGE_KEY, `${place.chainId} ${words}`.trim());
     if (state === "asked") awaitWallet();
     if (state === "sent")
       wait(
@@ -96,10 +119,7 @@ export async function begin(
         "Not on the chain yet. A Safe waits for its other signers.",
       );
     if (state === "unknown")
-      say(
-        `It is not known whether this was sent, so the page watches the chain. Your wallet says: ${words}`,
-        "stalled",
-      );
+      say(`It is not known whether this will go through, so the page watches the chain. ${words}`, "stalled");
   };
 
   awaitWallet();

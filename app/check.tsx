@@ -49,7 +49,7 @@ export function Check({ chainId, marketId, score, vote, market, onOutdated }: Ch
   const [isRunning, setRunning] = useState(false);
   const worker = useRef<Worker | null>(null);
   /** A result stands only as long as the page shows what was checked. */
-  const checked = JSON.stringify([marketId, score.observedAt, score.scoreBps, vote && wordsShown(vote), market]);
+  const checked = JSON.stringify([marketId, score.observedAt, score.scoreBps, vote && wordsShown(vote), market && figuresShown(market)]);
   const turn = useRef(0);
   useEffect(() => {
     setFindings([]);
@@ -88,6 +88,8 @@ export function Check({ chainId, marketId, score, vote, market, onOutdated }: Ch
         onOutdated();
         throw new Error("The node has a newer report than this page shows. Check again in a moment.");
       }
+      if (check.header.observedAt < score.observedAt)
+        throw new Error("The node has only an older report than this page shows. Check again in a moment.");
       worker.current = new Worker("/checker.js", { type: "module" });
       worker.current.onmessage = listen;
       worker.current.onerror = () => {
@@ -128,6 +130,8 @@ export function Check({ chainId, marketId, score, vote, market, onOutdated }: Ch
     </section>
   );
 }
+
+const figuresShown = ({ members, movedBy, baselineBps, pool }: ShownMarket): unknown[] => [members, movedBy, baselineBps, pool];
 
 const wordsShown = ({ title, text, does, calls, why, unchecked, names, risk }: VoteState) => [
   title,

@@ -36,14 +36,7 @@ export function useSending(chainId: number, then = "Try again.", closesOnSuccess
   return { news, isBusy: isOpen(attempt), isPending: news !== null && isOpen(attempt), start };
 }
 
-const Dismissal = () => (
-  <button type="button" class="quiet" onClick={dismiss}>
-    I have checked my wallet
-  </button>
-);
-
-const NOT_TWICE = "Nothing else is sent until this has ended, or you have made sure that it will not go through.";
-
+/** What has stalled is told by `AttemptNotice`, which no part of the page can hide. */
 export const Status = ({
   news,
   otherwise = "",
@@ -51,37 +44,31 @@ export const Status = ({
   readonly news: News | null;
   readonly otherwise?: string;
 }) => (
-  <>
-    <p role="status">
-      {news?.attempt.text ?? otherwise}
-      {news?.attempt.isOnWrongChain === true && (
-        <>
-          {" "}
-          <button type="button" onClick={news.onSwitch}>
-            Switch
-          </button>
-        </>
-      )}
-    </p>
-    {news?.attempt.phase === "stalled" && (
-      <p class="small">
-        {NOT_TWICE} <Dismissal />
-      </p>
+  <p role="status">
+    {news?.attempt.phase === "stalled" ? "" : (news?.attempt.text ?? otherwise)}
+    {news?.attempt.isOnWrongChain === true && (
+      <>
+        {" "}
+        <button type="button" onClick={news.onSwitch}>
+          Switch
+        </button>
+      </>
     )}
-  </>
+  </p>
 );
 
-/** Tells of an attempt whose form is no longer on the screen, on whichever tab is. */
+/** Tells of an attempt that has stalled, or whose form is no longer on the screen, on whichever tab is. */
 export function AttemptNotice() {
   const attempt = useAttempt();
-  if (attempt === null || attempt.origin?.isShown === true || attempt.text === "") return null;
+  const isStalled = attempt?.phase === "stalled";
+  if (attempt === null || attempt.text === "" || (attempt.origin?.isShown === true && !isStalled)) return null;
 
   return (
-    <p class={`attempt ${attempt.phase === "stalled" ? "trouble" : "panel"}`} role="status">
-      {attempt.text} {attempt.phase === "stalled" && [NOT_TWICE, " ", <Dismissal key="dismissal" />]}
-      {attempt.phase === "over" && (
-        <button type="button" class="quiet" onClick={dismiss}>
-          OK
+    <p class={`attempt ${isStalled ? "trouble" : "panel"}`} role={isStalled ? "alert" : "status"}>
+      {attempt.text} {isStalled && "Nothing else is sent until your wallet or the chain shows what became of it. "}
+      {attempt.phase !== "running" && (
+        <button type="button" onClick={dismiss}>
+          {isStalled ? "I have checked my wallet" : "OK"}
         </button>
       )}
     </p>

@@ -25,7 +25,7 @@ export type TransactionState = "asked" | "refused" | "sent" | "unknown" | "mined
 export interface Sending {
   readonly chainId: number;
   readonly wallet: Provider;
-  /** With `unknown` come the wallet's own words. */
+  /** With `sent` comes the hash, and with `unknown` a sentence on why. */
   readonly onState: (state: TransactionState, words?: string) => void;
   /** Whether the form has left the screen. A transaction that is open is still followed, but no other begins. */
   readonly isClosed?: () => boolean;
@@ -44,25 +44,27 @@ export class BallotError extends Error {}
 /** Another transaction of the account was mined in its place, and did not do its job. */
 export class Replaced extends BallotError {}
 
-const REPLACED = {
-  surely: "The transaction was cancelled or replaced in your wallet.",
-  probably:
-    "Another transaction of your account was mined, so this one was probably cancelled or replaced. Check that in your wallet.",
-} as const;
+const REPLACED = "The transaction was cancelled or replaced in your wallet.";
+const PERHAPS_REPLACED =
+  "Another transaction of your account was mined, so this one may have been cancelled or replaced.";
 
-/** Codes of EIP-1193 and EIP-1474 with which a wallet turns a request down before it signs anything. */
+/** Codes with which a wallet turns a request down before it signs anything. No endpoint has them. */
 const TURNED_DOWN: Readonly<Record<number, string>> = {
   4100: "Your wallet does not let this page use the account. Connect it there, then try again.",
   4200: "Your wallet cannot do this.",
   4902: "Your wallet does not know this network. Add it there, then try again.",
-  [-32002]: "Another request is open in your wallet. Answer it there, then try again.",
 };
 
-const RECEIPT_MS = 1_500;
+/** A wallet means that another request is open. But geth means a timeout, after which it may have taken the transaction. */
+const BUSY = -32002;
+
+export const RECEIPT_MS = 1_500;
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-const wordsOf = (error: unknown): string =>
-  (error as { readonly message?: string } | null)?.message ?? "nothing";
+const describeError = (error: unknown): string =>
+  findCode(error, [BUSY]) === undefined
+    ? `Your wallet says: ${(error as { readonly message?: string } | null)?.message ?? "nothing"}`
+    : "Another request may be open in your wallet. Answer it there.";
 
 function explainRefusal(error: unknown): string | undefined {
   if (isRefusal(error)) return "You cancelled. Nothing was sent.";
@@ -76,7 +78,7 @@ function explainRefusal(error: unknown): string | undefined {
 export function sentenceOf(error: unknown): string {
   if (error instanceof BallotError) return error.message;
 
-  return explainRefusal(error) ?? `Nothing was sent. Your wallet says: ${wordsOf(error)}`;
+  return explainRefusal(error) ?? `Nothing was sent. ${describeError(error)}`;
 }
 
 /** A request to send, and what the wallet has answered so far. */
@@ -93,12 +95,12 @@ class WalletRequest {
         (hash) => {
           this.hash = typeof hash === "string" ? hash : undefined;
           this.state = this.hash === undefined ? "unknown" : "sent";
-          this.words = "nothing";
+          this.words = this.hash ?? "Your wallet has named no transaction.";
         },
         (error: unknown) => {
           const refusal = explainRefusal(error);
           this.state = refusal === undefined ? "unknown" : "refused";
-          this.words = refusal ?? wordsOf(error);
+          this.words = refusal ?? describeError(error);
         },
       );
   }
@@ -107,6 +109,29 @@ class WalletRequest {
 interface Receipt {
   readonly status?: string | null;
   readonly transactionHash?: unknown;
+}
+
+/** Null unless the wallet is on the transaction's chain before and after the reading. Its owner can switch at any time. */
+async function onChain<Answer>(
+  { wallet, chainId }: Pick<Sending, "wallet" | "chainId">,
+  read: () => Promise<Answer>,
+): Promise<Answer | null> {
+  const isThere = async (): Promise<boolean> =>
+    Number(await wallet.request({ method: "eth_chainId" }).catch(() => NaN)) === chainId;
+  if (!(await isThere())) return null;
+
+  const answer = await read();
+
+  return (await isThere()) ? answer : null;
+}
+
+/** For a transaction whose purpose the page no longer knows. Null until its receipt is there. */
+export async function readEnd(hash: string, place: Pick<Sending, "wallet" | "chainId">): Promise<End | null> {
+  const outcome = await onChain(place, () =>
+    readOutcome({ state: "sent", hash }, place.wallet, "no", () => Promise.resolve("unread")),
+  );
+
+  return outcome === "done" || outcome === "reverted" ? outcome : null;
 }
 
 /** What one look at the chain suggests. A replacement is named by how sure it is. */
@@ -144,7 +169,7 @@ async function readOutcome(
  */
 export async function send(
   transaction: Transaction & { readonly from: string },
-  { wallet, onState, isClosed, signal }: Sending,
+  { wallet, chainId, onState, isClosed, signal }: Sending,
   look: () => Promise<Progress>,
 ): Promise<End> {
   const readSpent = await watchNonce(wallet, transaction.from);
@@ -155,6 +180,7 @@ export async function send(
   const request = new WalletRequest(wallet, transaction);
   let told: TransactionState = "asked";
   let before: End | Spent = "no";
+  let isDoubted = false;
 
   for (;;) {
     await (told === "asked" ? Promise.race([request.answered, pause(RECEIPT_MS)]) : pause(RECEIPT_MS));
@@ -165,7 +191,10 @@ export async function send(
     if (state === "refused") throw new BallotError(words);
 
     // The nonce comes first: what has spent it shows in the answers that follow.
-    const outcome = await readOutcome({ state, hash }, wallet, await readSpent(hash), look);
+    const outcome =
+      (await onChain({ wallet, chainId }, async () =>
+        readOutcome({ state, hash }, wallet, await readSpent(hash), look),
+      )) ?? "no";
 
     // All else must be seen twice, since the transaction may have been mined between two questions.
     if (outcome === "done" || outcome === "reverted") {
@@ -173,9 +202,15 @@ export async function send(
       return outcome;
     }
     if (outcome === "too late" && before === outcome) return outcome;
-    if ((outcome === "surely" || outcome === "probably") && before === outcome) {
+    if (outcome === "surely" && before === outcome) {
       onState("replaced");
-      throw new Replaced(REPLACED[outcome]);
+      throw new Replaced(REPLACED);
+    }
+
+    // Only proof ends the waiting. A guessed nonce may be that of an earlier transaction in a private mempool.
+    if (outcome === "probably" && before === outcome && !isDoubted) {
+      isDoubted = true;
+      onState("unknown", PERHAPS_REPLACED);
     }
     before = outcome;
   }

@@ -156,12 +156,14 @@ const REFUSED = "The chain refused it. The network fee is spent.";
 export async function delegate(token: string, named: string | null, sending: Sending): Promise<string> {
   const from = await connect(sending);
   const to = named ?? from;
-  const isDone = async () => (await ask(token, sending.wallet, "delegates(address)", from)) === BigInt(to);
-  if (await isDone())
+  const look = async (): Promise<Progress> => {
+    const present = await ask(token, sending.wallet, "delegates(address)", from);
+
+    return present === null ? "unread" : present === BigInt(to) ? "done" : "open";
+  };
+  if ((await look()) === "done")
     throw new BallotError("This account's votes are delegated there already. Nothing was sent.");
-  const end = await send({ from, ...delegationOf(token, to) }, sending, async () =>
-    (await isDone()) ? "done" : "open",
-  );
+  const end = await send({ from, ...delegationOf(token, to) }, sending, look);
   if (end !== "done") throw new BallotError(REFUSED);
   return to;
 }
@@ -177,6 +179,7 @@ export async function advance(
   const from = await connect(sending);
   const look = async (): Promise<Progress> => {
     const state = await stateOf(proposal, wallet);
+    if (state === undefined) return "unread";
     if (state === goal || (state === "executed" && goal === "queued")) return "done";
     return state === "canceled" || state === "expired" || state === "executed" ? "too late" : "open";
   };

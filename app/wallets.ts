@@ -21,7 +21,7 @@ let refusal: string | null = null;
 let followed: Provider | undefined;
 
 /** `window.ethereum` is taken only where no wallet announces itself, as in some wallets' own browsers. */
-function findWallet(): Provider | undefined {
+export function findWallet(): Provider | undefined {
   const [first] = announced.values();
   const { ethereum } = globalThis as { readonly ethereum?: Provider };
 

@@ -1,18 +1,19 @@
 import type { CheckState } from "../../committee/page/check-types.ts";
 import { fine, scoreOf, unknown, wrong } from "../../committee/page/findings.ts";
 import type { Answer } from "../../committee/page/findings.ts";
-import type { MarketState } from "../../committee/page/types.ts";
+import type { MarketState, PoolState } from "../../committee/page/types.ts";
 
 /** What the screen shows beside a market's score. */
-export interface ShownMarket extends Pick<MarketState, "members" | "pool"> {
-  readonly movedBy: MarketState["movedBy"];
-  readonly baselineBps: MarketState["baselineBps"];
-  /** The round that these are of; null where the node does not say. */
-  readonly round: number | null;
-}
+export type ShownMarket = Pick<
+  MarketState,
+  "scoredRound" | "fallBps" | "members" | "movedBy" | "baselineBps" | "pool"
+>;
 
 export function checkMarket(shown: ShownMarket, check: CheckState): Answer[] {
-  if (shown.round !== check.header.round)
+  const { fallBps = shown.fallBps } = check.prices ?? {};
+  if (fallBps !== shown.fallBps) return [wrong("The score is about another fall than this page names.")];
+
+  if (shown.scoredRound !== check.header.round)
     return [
       unknown("The nodes' own scores and the explanation on this page are of another round than the report."),
     ];
@@ -30,9 +31,9 @@ function checkMembers({ members }: ShownMarket, check: CheckState): Answer | nul
   if (other !== undefined)
     return wrong(`This page shows another score for node ${other.member} than it signed.`);
   if (members.length === 0) return null;
-  if (inReport.length < members.length)
+  if (inReport.length < Math.max(members.length, signed.size))
     return unknown(
-      `This page shows the scores of ${members.length} nodes, and the report holds ${inReport.length} of them.`,
+      `This page shows the scores of ${members.length} nodes, and the report has ${signed.size}, of which ${inReport.length} are the same nodes.`,
     );
 
   return fine("Each node signed the score that this page shows for it.");
@@ -61,14 +62,18 @@ function checkCauses({ movedBy, baselineBps }: ShownMarket, check: CheckState): 
     : wrong("The bars on this page are not those of the signed explanation.");
 }
 
-const listLosses = ({
-  debtUsd,
-  falls,
-}: Pick<NonNullable<MarketState["pool"]>, "debtUsd" | "falls">): string =>
-  [
+type Losses = Pick<PoolState, "debtUsd" | "badDebtUsd" | "falls"> &
+  Partial<Pick<PoolState, "judgedShare" | "flags">>;
+
+/** All that the page shows of them, caveats included. It has an asset's symbol where the explanation has its address. */
+const listLosses = ({ debtUsd, badDebtUsd, judgedShare = 1, flags = [], falls }: Losses): string =>
+  JSON.stringify([
     debtUsd,
-    ...falls.flatMap(({ fallBps, liquidatedUsd, badDebtUsd }) => [fallBps, liquidatedUsd, badDebtUsd]),
-  ].join();
+    badDebtUsd,
+    judgedShare,
+    flags,
+    falls.map((fall) => [fall.asset === undefined, fall.fallBps, fall.liquidatedUsd, fall.badDebtUsd]),
+  ]);
 
 function checkLosses({ pool }: ShownMarket, check: CheckState): Answer | null {
   if (pool === null) return null;

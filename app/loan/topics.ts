@@ -168,7 +168,7 @@ export function describeAmount({ amount, name }: Amount): string {
 export const describeBonus = ({ feeUsd }: PastEvent): string =>
   feeUsd === null
     ? "What was taken includes the liquidator's bonus, whose worth is not known."
-    : `The liquidator's bonus cost ${usd(feeUsd)}.`;
+    : `The liquidator's bonus cost ${usd(feeUsd)}, and the pool may have taken a fee besides.`;
 
 function describeEvent(event: PastEvent): Statement {
   const { kind, time, repaid, taken, feeBps, feeUsd, healthBefore, healthAfter } = event;

@@ -73,7 +73,7 @@ export function Score({ market, state, now, player, retry, children }: MarketPro
       {ltv !== null && <StoppedLoans markets={state.markets} />}
       {/* A recording has no signatures. */}
       {player === null && score !== null && (
-        <Check chainId={state.chainId} marketId={market.id} score={score} market={{ members: market.members, movedBy: market.movedBy, baselineBps: market.baselineBps, pool: market.pool, round: state.committee.round?.number ?? null }} onOutdated={retry} />
+        <Check chainId={state.chainId} marketId={market.id} score={score} market={market} onOutdated={retry} />
       )}
     </li>
   );

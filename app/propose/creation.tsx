@@ -2,7 +2,7 @@ import type { Preview } from "../../committee/page/propose/types.ts";
 import { Copy, Status, useSending } from "../sending.tsx";
 import { connect } from "../network.ts";
 import { BallotError, send } from "../transaction.ts";
-import type { Sending } from "../transaction.ts";
+import type { Progress, Sending } from "../transaction.ts";
 
 interface Props {
   readonly creation: NonNullable<Preview["creation"]>;
@@ -17,12 +17,12 @@ export function Creation({ creation: { creates, to, data }, chainId, onCreated }
 
   const create = async (sending: Sending): Promise<string> => {
     const call = { from: await connect(sending, "DAO"), ...transaction };
-    const look = async (): Promise<"done" | "open"> => {
+    const look = async (): Promise<Progress> => {
       const code = await sending.wallet
         .request({ method: "eth_getCode", params: [creates, "latest"] })
-        .catch(() => "0x");
+        .catch(() => null);
 
-      return code === "0x" ? "open" : "done";
+      return code == null ? "unread" : code === "0x" ? "open" : "done";
     };
 
     // Somebody else may have been first, and a second creation would burn all of its gas.

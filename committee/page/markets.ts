@@ -107,6 +107,7 @@ export async function readMarkets(
       name: symbol ?? (subject === NATIVE ? (currencySymbolOf(chain.chainId) ?? "Native coin") : target),
       pool: pool ? await toPool(pool, at) : null,
       score: toScore(score),
+      ...(round && { scoredRound: Number(round.round) }),
       members: said.map(({ member, scores }) => ({ member, scoreBps: scores[i]?.scoreBps ?? null })),
       ...(attribution
         ? { movedBy: attribution.attributions.toSorted((a, b) => Math.abs(b.bps) - Math.abs(a.bps)) }

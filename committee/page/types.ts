@@ -179,6 +179,8 @@ export interface MarketState {
   readonly score: ScoreState | null;
   /** What each member said in the newest round; a score is null where the member abstained. */
   readonly members: readonly { readonly member: number; readonly scoreBps: number | null }[];
+  /** The round of `members`, `movedBy` and `pool`. Absent before this node has scored one, and in a run. */
+  readonly scoredRound?: number;
   /** What moved this node's own score of a price away from that of a calm day, the most first. */
   readonly movedBy?: readonly { readonly group: string; readonly bps: number }[];
   /** This node's own score of that calm day. Set together with `movedBy`. */

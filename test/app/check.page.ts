@@ -28,9 +28,11 @@ describe("Checking a score in the browser", () => {
       scoreBps: scoreBps + 2,
       spreadBps: 1,
     };
-    const { committee } = aState();
-    const round = { ...committee.round!, number: check.header.round };
-    const state = aState({ markets: [aMarket({ score, ...shown })], committee: { ...committee, round } });
+    const state = aState({
+      markets: [
+        aMarket({ score, scoredRound: check.header.round, fallBps: check.prices!.fallBps, ...shown }),
+      ],
+    });
     const routes = {
       "/api/state": () => Promise.resolve(state),
       "/api/check": () => Promise.resolve(answer()),
@@ -99,6 +101,16 @@ describe("Checking a score in the browser", () => {
       shown,
     );
   });
+
+  it("leaves open what the page shows of another round than the report's", () =>
+    visitWith(
+      () => check,
+      async (page) => {
+        await says(page, "are of another round than the report.", 40_000);
+        await says(page, "No step failed, but some points stay open.");
+      },
+      { scoredRound: check.header.round - 1 },
+    ));
 
   it("says why a score cannot be checked, and does not call it wrong", () =>
     visitWith(

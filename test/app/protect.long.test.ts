@@ -100,13 +100,19 @@ describe("Changing a protection, on the real Aave", function () {
     });
   }
 
-  it("says that a cancelled transaction protects nothing, and guesses so where no mempool shows it", async () => {
+  it("says that a cancelled transaction protects nothing, and goes on waiting where no mempool shows it", async () => {
     const cancel = () => ({ from: kept.borrower.address, to: kept.borrower.address });
 
     expect(await tryProtecting(await aReplacing(cancel, true))).to.equal(
       "The transaction was cancelled or replaced in your wallet. The loan is not protected.",
     );
-    expect(await tryProtecting(await aReplacing(cancel, false))).to.include("probably cancelled or replaced");
+
+    const stop = new AbortController();
+    const onState: Sending["onState"] = (state, words) => {
+      if (state === "unknown") stop.abort(new Error(words));
+    };
+    const sending = { ...(await aReplacing(cancel, false)), onState, signal: stop.signal };
+    expect(await tryProtecting(sending)).to.include("may have been cancelled or replaced");
   });
 
   it("takes a transaction that was sped up for a success", async () => {

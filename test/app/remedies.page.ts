@@ -27,6 +27,7 @@ const connectPayer = (answers: "never" | "an error" | "a hash") => async (page: 
       eth_accounts: () => ["${BORROWER}"],
       eth_requestAccounts: () => ["${BORROWER}"],
       eth_call: () => word(window.isMined ? 3e9 : 5e9),
+      eth_getTransactionReceipt: () => (window.isMined ? { status: "0x1" } : null),
       eth_getBlockByNumber: () => ({ number: "0x0", timestamp: "0x0" }),
       eth_sendTransaction: () => (window.asked++, answers["${answers}"]()),
     };
@@ -84,7 +85,7 @@ describe("A loan in danger", () => {
 
     return visit({ path: "loan", routes, prepare: connectPayer("an error") }, async (page) => {
       await repay(page);
-      await says(page, "It is not known whether this was sent");
+      await says(page, "It is not known whether this will go through");
       expect(await textOf(page)).not.to.contain("Nothing was sent");
       expect(await page.getByRole("button", { name: "Repay 1,701 USDC" }).count()).to.equal(0);
       await expectUsable(page);
@@ -92,6 +93,26 @@ describe("A loan in danger", () => {
       await page.evaluate("window.isMined = true");
       await says(page, "You repaid 1,701 USDC.");
       expect(await page.evaluate("window.asked")).to.equal(1);
+    });
+  });
+
+  it("blocks a second window while a payment waits, and finds its end after a reload", () => {
+    const routes = { ...stateOf(aState()), "/api/loan": () => Promise.resolve(aSoldBorrower()) };
+
+    return visit({ path: "loan", routes, prepare: connectPayer("a hash") }, async (page) => {
+      const other = await page.context().newPage();
+      await other.goto(page.url());
+      await page.bringToFront();
+      await repay(page);
+      await says(page, "Sent. Waiting for the chain.");
+      await says(other, "It may still go through.");
+
+      await page.reload();
+      await says(page, "It may still go through.");
+      await page.evaluate("window.isMined = true");
+
+      await says(page, "Your last transaction is mined.");
+      await other.locator(".attempt").waitFor({ state: "detached" });
     });
   });
 
@@ -105,6 +126,7 @@ describe("A loan in danger", () => {
 
       answer = aBorrower([]);
       await says(page, "This address owes nothing");
+      await says(page, `compare every digit: ${BORROWER}`);
       await page.evaluate("window.isMined = true");
 
       await says(page, "You repaid 1,701 USDC.");

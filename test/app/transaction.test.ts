@@ -9,7 +9,7 @@ const PAYMENT = { from: `0x${"a1".repeat(20)}`, to: `0x${"b2".repeat(20)}`, valu
 const NEVER = new Promise<never>(() => undefined);
 
 /** What becomes of the account's next nonce, some seconds after the wallet was asked. */
-type Fate = "nothing" | "mined" | "reverted" | "sped up" | "cancelled";
+type Fate = "nothing" | "mined" | "reverted" | "sped up" | "cancelled" | "on another chain";
 
 const failWith = (code: number, data?: object) => () =>
   Promise.reject(Object.assign(new Error("Internal error."), { code, data }));
@@ -23,6 +23,7 @@ async function follow(answer: () => Promise<unknown>, fate: Fate, isReadable = t
 
   const isSpent = (): boolean => asked > 0 && seconds >= 20 && fate !== "nothing";
   const replies: Readonly<Record<string, () => unknown>> = {
+    eth_chainId: () => (isSpent() && fate === "on another chain" ? "0x89" : "0x1"),
     eth_sendTransaction: () => (asked++, answer()),
     eth_getTransactionCount: () => (isSpent() ? "0x8" : "0x7"),
     eth_getTransactionByHash: () => (isSpent() ? null : { from: PAYMENT.from, nonce: "0x7" }),
@@ -77,7 +78,7 @@ describe("A transaction of the page", () => {
     });
   });
 
-  for (const code of [4001, 4100, 4200, 4902, -32002]) {
+  for (const code of [4001, 4100, 4200, 4902]) {
     it(`is refused by the code ${code}, also where another error wraps it`, async () => {
       for (const answer of [failWith(code), failWith(-32603, { originalError: { code } })]) {
         const { states, end } = await follow(answer, "nothing");
@@ -90,7 +91,7 @@ describe("A transaction of the page", () => {
 
   const unclear = {
     ...Object.fromEntries(
-      [4900, 4901, -32000, -32003, -32603].map((code) => [`the code ${code}`, failWith(code)]),
+      [4900, 4901, -32000, -32002, -32003, -32603].map((code) => [`the code ${code}`, failWith(code)]),
     ),
     "an answer that is no hash": () => Promise.resolve(null),
   };
@@ -99,9 +100,13 @@ describe("A transaction of the page", () => {
       expect(await follow(answer, "mined")).to.deep.equal({ states: "asked unknown mined", end: "done" });
       expect(await follow(answer, "nothing")).to.deep.equal({ states: "asked unknown", end: null });
       expect(await follow(answer, "mined", false)).to.deep.equal({ states: "asked unknown", end: null });
-      expect((await follow(answer, "cancelled")).states).to.equal("asked unknown replaced");
+      expect((await follow(answer, "cancelled")).end, "by a guessed nonce").to.equal(null);
     });
   }
+
+  it("is not judged by another chain to which the wallet has switched", async () => {
+    expect(await follow(giveHash, "on another chain")).to.deep.equal({ states: "asked sent", end: null });
+  });
 
   it("is found on the chain although its wallet never answers", async () => {
     expect(await follow(() => NEVER, "mined")).to.deep.equal({ states: "asked mined", end: "done" });

@@ -265,7 +265,7 @@ describe("Voting with a wallet", () => {
     return visit({ path, prepare }, async (page) => {
       await page.getByRole("button", { name: "Connect wallet" }).click();
 
-      await says(page, "Another request is open in your wallet. Answer it there");
+      await says(page, "Another request may be open in your wallet. Answer it there");
     });
   });
 
@@ -275,6 +275,7 @@ describe("Voting with a wallet", () => {
     return visit({ path, routes, prepare: wallet({}) }, async (page) => {
       const button = page.getByRole("button", { name: "Delegate", exact: true });
       await page.getByText("Delegate your votes").click();
+      await says(page, "the next proposals need more votes, up to the class Strict.");
 
       await page.getByLabel("Delegate's address").fill(MISTYPED);
       await says(page, "The delegate has a wrong digit");

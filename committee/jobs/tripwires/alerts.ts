@@ -11,6 +11,7 @@ import type { Incident } from "./incidents.ts";
 import { OpenGaps } from "./open-gaps.ts";
 import { isGapRule } from "./rules.ts";
 import type { Watched } from "./survey.ts";
+import { isOfOwnRule } from "./types.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
 import { toUndoneAlert } from "./undone.ts";
 import type { Undone } from "./undone.ts";
@@ -53,6 +54,7 @@ const labelsOf = ({ pool, asset, rule }: AlertState) => ({ pool, asset, rule });
 /** Tells log, metrics, page and webhook of each trip once, and of what came of it. */
 export class Alerts {
   readonly outbox: Outbox;
+  readonly incidents: Incidents;
   readonly #deps: AlertDeps;
   readonly #active = new Map<Hex, Episode>();
   /** Trips that an earlier run told and never saw the end of. */
@@ -64,13 +66,14 @@ export class Alerts {
   readonly #gaps: OpenGaps;
   /** By pool and asset, the undone freezes that have been told. */
   readonly #undone = new Map<string, Pick<Episode, "alert" | "told">>();
-  readonly #incidents: Incidents;
+  /** Of the newest look. */
+  #now = 0;
 
   constructor(deps: AlertDeps) {
     this.#deps = deps;
     this.outbox = new Outbox(deps);
     this.#gaps = new OpenGaps(deps.store);
-    this.#incidents = new Incidents(deps.store, deps.log);
+    this.incidents = new Incidents(deps.store, deps.log);
     const open = this.outbox.open
       .map(({ fields }) => fields)
       .filter(({ event }) => event.startsWith("tripwire."));
@@ -88,14 +91,14 @@ export class Alerts {
     const unresolved = this.#gaps.listUnresolved(active.filter(({ isOfRawPrice }) => !isOfRawPrice));
     const undone = [...this.#undone.values()].map(({ alert }) => alert);
     const open = [...unresolved, ...active, ...undone];
-    const ended = this.#incidents.ended.filter((alert) => !open.some((one) => isSameIncident(one, alert)));
+    const others = [...this.incidents.ended, ...this.incidents.listEarlier(this.#now)];
 
-    return [...ended, ...open];
+    return [...others.filter((alert) => !open.some((one) => isSameIncident(one, alert))), ...open];
   }
 
   /** How many ended alerts are no longer kept. */
   get dropped(): number {
-    return this.#incidents.dropped;
+    return this.incidents.dropped;
   }
 
   /** Whether a gap has tripped, and no source as good has seen it close. */
@@ -120,6 +123,8 @@ export class Alerts {
     now: number,
     marketOf: (asset: Hex) => Hex | undefined,
   ): void {
+    this.#now = now;
+
     for (const finding of findings) {
       const key = keyOf(finding);
       const running = this.#active.get(key) ?? this.#resume(finding, now);
@@ -143,7 +148,7 @@ export class Alerts {
       if (alert.pool !== pool || now - lastAt <= QUIET_SECONDS) continue;
       const isUnseen = isGapRule(alert.rule) && this.#gaps.isOpen(alert);
       this.#active.delete(key);
-      this.#incidents.keep(toEnded(toIncident(episode)));
+      this.incidents.keep(toEnded(toIncident(episode)));
       this.#deps.metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell(
         "tripwire.cleared",
@@ -164,7 +169,7 @@ export class Alerts {
       mode,
       ...(trip.isOfRawPrice && { isOfRawPrice: true as const }),
     };
-    const { alert, told } = this.#incidents.resume(about, now) ?? {};
+    const { alert, told } = this.incidents.resume(about, now) ?? {};
     if (alert === undefined) return undefined;
 
     this.#deps.metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
@@ -177,14 +182,18 @@ export class Alerts {
   }
 
   #save(): void {
-    this.#incidents.save([...this.#active.values()].map(toIncident));
+    this.incidents.save("pools", [
+      ...[...this.#active.values()].map(toIncident),
+      ...[...this.#undone.values()].map(({ alert, told }) => ({ alert, lastAt: this.#now, told: [...told] })),
+    ]);
   }
 
   /** A trip that goes on has its own episode now. One that stays quiet is told to be over, so that pagers resolve it. */
   #endInherited(pool: Hex, findings: readonly Finding[], now: number): void {
     const since = this.#firstLooks.get(pool) ?? now;
     this.#firstLooks.set(pool, since);
-    if (now - since > QUIET_SECONDS) this.#incidents.endEarlier(pool);
+    if (now - since > QUIET_SECONDS)
+      this.incidents.endEarlier((alert) => alert.pool === pool && !isOfOwnRule(alert));
 
     for (const fields of this.#inherited) {
       const { asset, rule = "" } = fields;
@@ -218,7 +227,7 @@ export class Alerts {
     }
 
     if (kind === "lifted" || kind === "reorganised") {
-      this.#incidents.endFreeze({ pool, asset }, outcome);
+      this.incidents.endFreeze({ pool, asset }, outcome);
       this.#gaps.endFreeze({ pool, asset }, outcome);
     }
     this.#save();
@@ -232,7 +241,9 @@ export class Alerts {
       const key = subjectKeyOf({ pool, asset: one.asset });
       if (this.#undone.has(key)) continue;
 
-      const alert = toUndoneAlert(one, head, mayAct(one));
+      const fresh = toUndoneAlert(one, head, mayAct(one));
+      const { block, time } = this.incidents.resume(fresh, fresh.time)?.alert ?? fresh;
+      const alert = { ...fresh, block, time };
       this.#undone.set(key, { alert, told: new Set() });
       metrics.count("breakwater_tripwire_alerts_total", { rule: alert.rule, mode: alert.mode });
       metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
@@ -245,7 +256,7 @@ export class Alerts {
       const outcome = `The freeze of ${alert.name} is no longer undone: it stands again, the DAO has lifted it, or nodes have stopped trying to restore it. Check the asset's restriction.`;
       const ended = { ...alert, isActive: false, endedAt: Number(head.timestamp), outcome };
       this.#undone.delete(key);
-      this.#incidents.keep(ended);
+      this.incidents.keep(ended);
       metrics.set("breakwater_tripwire_tripped", 0, labelsOf(alert));
       this.#tell("tripwire.cleared", ended, outcome);
     }

@@ -6,6 +6,7 @@ import type { Logger } from "../../lib/logger.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { NoteStore, Notes } from "../../pool/store.ts";
 import type { Outcome } from "./freezer.ts";
+import { isOfOwnRule } from "./types.ts";
 import type { AlertState } from "./types.ts";
 
 export interface Incident {
@@ -29,7 +30,11 @@ const KEPT_ALERTS = 32;
 /** After a longer pause of the node, a trip is taken for a new incident. */
 const LONGEST_PAUSE_SECONDS = 86_400;
 
+/** A stored trip may be ten minutes old, and an alert lasts for ten more. */
+const STILL_OPEN_SECONDS = 1_200;
+
 const NEVER_FROZEN = "The rule has not had it frozen.";
+const NO_LONGER_FROZEN = "Its freeze has ended, or the DAO has accepted its cause.";
 
 const isOfRule = (a: AlertState, b: Subject & Pick<AlertState, "rule">): boolean =>
   a.pool === b.pool && a.asset === b.asset && a.rule === b.rule;
@@ -45,7 +50,7 @@ export const endFreezeIn = (alert: AlertState, { pool, asset }: Subject, outcome
 
 /** What was being done about a trip is no longer true after its end. */
 export function toEnded({ alert, lastAt, told }: Incident): AlertState {
-  const outcome = alert.isFrozen || told.includes("lifted") ? alert.outcome : NEVER_FROZEN;
+  const outcome = alert.isFrozen ? alert.outcome : told.includes("lifted") ? NO_LONGER_FROZEN : NEVER_FROZEN;
 
   return { ...alert, isActive: false, endedAt: lastAt, outcome };
 }
@@ -57,6 +62,8 @@ export class Incidents {
   #earlier: readonly Incident[];
   #ended: readonly AlertState[];
   #endedCount: number;
+  /** By whoever follows them. */
+  readonly #active = new Map<string, readonly Incident[]>();
   #saved = "";
 
   constructor(store: NoteStore, log: Pick<Logger, "warn">) {
@@ -72,6 +79,13 @@ export class Incidents {
   /** The newest last. */
   get ended(): readonly AlertState[] {
     return this.#ended;
+  }
+
+  /** They count as open until their quiet time is over. An own rule's is over only once its source is read as calm. */
+  listEarlier(now: number): AlertState[] {
+    return this.#earlier.map((one) =>
+      isOfOwnRule(one.alert) || now - one.lastAt <= STILL_OPEN_SECONDS ? one.alert : toEnded(one),
+    );
   }
 
   /** How many ended alerts are no longer kept. */
@@ -96,10 +110,18 @@ export class Incidents {
     return undefined;
   }
 
-  /** Ends the incidents of an earlier run that have not tripped again. */
-  endEarlier(pool: Hex): void {
-    for (const one of this.#earlier) if (one.alert.pool === pool) this.keep(toEnded(one));
-    this.#earlier = this.#earlier.filter(({ alert }) => alert.pool !== pool);
+  /** Takes over those of an own rule, which has one for each of its assets. */
+  resumeRule(rule: AlertState["rule"]): AlertState | undefined {
+    const found = this.#earlier.find(({ alert }) => alert.rule === rule);
+    this.#earlier = this.#earlier.filter(({ alert }) => alert.rule !== rule);
+
+    return found?.alert;
+  }
+
+  /** Ends incidents of an earlier run that have not tripped again. */
+  endEarlier(isOver: (alert: AlertState) => boolean): void {
+    for (const one of this.#earlier) if (isOver(one.alert)) this.keep(toEnded(one));
+    this.#earlier = this.#earlier.filter(({ alert }) => !isOver(alert));
   }
 
   keep(alert: AlertState): void {
@@ -119,8 +141,14 @@ export class Incidents {
   }
 
   /** Writes only what has changed. A full disk must not keep a freeze from being ordered, so the next call tries again. */
-  save(active: readonly Incident[]): void {
-    const note = { open: [...this.#earlier, ...active], ended: this.#ended, endedCount: this.#endedCount };
+  save(follower: string, active: readonly Incident[]): void {
+    this.#active.set(follower, active);
+
+    const note = {
+      open: [this.#earlier, ...this.#active.values()].flat(),
+      ended: this.#ended,
+      endedCount: this.#endedCount,
+    };
     const text = JSON.stringify(note, (key, value: unknown) =>
       key === "lastAt" ? Math.floor(Number(value) / 600) : value,
     );

@@ -83,6 +83,7 @@ export class TripwireJob {
 
     const ofOwnRules = {
       outbox: this.outbox,
+      incidents: this.#alerts.incidents,
       guardian: this.#actor?.guardian,
       listWatchers: () => [...this.#posts.values()].flatMap(({ watcher }) => watcher ?? []),
       onUrgent: () => {

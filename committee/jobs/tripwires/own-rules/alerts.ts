@@ -3,6 +3,8 @@ import type { Block } from "../../../chain/chain-reader.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import type { ChainDeps } from "../../../node/chain-parts.ts";
 import type { Outcome } from "../freezer.ts";
+import type { Incidents } from "../incidents.ts";
+import { isOfOwnRule } from "../types.ts";
 import type { AlertState } from "../types.ts";
 import type { Watcher } from "../watcher.ts";
 import { describeOwnAcceptance } from "./accepted.ts";
@@ -15,6 +17,7 @@ import type { RuleStatus } from "./watch.ts";
 
 interface Deps extends Pick<ChainDeps, "log" | "metrics"> {
   readonly outbox: Outbox;
+  readonly incidents: Incidents;
   /** Undefined on a node that can order no freeze. */
   readonly guardian: Hex | undefined;
   readonly listWatchers: () => readonly Watcher[];
@@ -35,7 +38,6 @@ export interface Episode {
 
 /** An alert ends after so long without a trip, and is repeated for a new value or event no more often. */
 const QUIET_SECONDS = 600;
-const KEPT_ALERTS = 32;
 
 const ASKED = "The members are asked to freeze it.";
 const NOT_ASKED = "No freeze is ordered, because no current reading trips.";
@@ -52,7 +54,6 @@ export class OwnAlerts {
   readonly #episodes = new Map<string, Episode>();
   /** The labels of what has been told and has not ended, by earlier runs too. */
   readonly #open: Set<string>;
-  #ended: readonly AlertState[] = [];
 
   constructor(deps: Deps, rules: readonly OwnRule[]) {
     this.#deps = deps;
@@ -61,6 +62,7 @@ export class OwnAlerts {
     );
 
     const known = new Set<string>(rules.flatMap((rule) => [tripLabelOf(rule), blindLabelOf(rule)]));
+    deps.incidents.endEarlier((alert) => isOfOwnRule(alert) && !known.has(alert.rule));
     for (const label of this.#open.difference(known))
       this.#end(
         "tripwire.cleared",
@@ -73,8 +75,9 @@ export class OwnAlerts {
     return [...this.#episodes.values()];
   }
 
+  /** Those that are open. `Incidents` keeps the others. */
   get all(): readonly AlertState[] {
-    return [...this.#ended, ...this.episodes.flatMap((episode) => this.#show(episode))];
+    return this.episodes.flatMap((episode) => this.#show(episode));
   }
 
   acts({ mode }: OwnRule): boolean {
@@ -86,6 +89,11 @@ export class OwnAlerts {
       this.#followSight(status);
       this.#followTrip(status, head);
     }
+
+    const open = this.episodes.flatMap((one) =>
+      this.#show(one).map((alert) => ({ alert, lastAt: one.lastAt, told: [] })),
+    );
+    this.#deps.incidents.save("own rules", open);
   }
 
   /** Notes what has come of a trip for one asset, and tells it once. Null means that a freeze is due again. */
@@ -139,10 +147,11 @@ export class OwnAlerts {
 
     if (isTrip(verdict)) this.#noteTrip(rule, verdict, head);
     else if (verdict === "calm" && now - (running?.lastAt ?? -Infinity) > QUIET_SECONDS) {
-      const ended = running
-        ? this.#show(running).map((one) => ({ ...one, isActive: false, outcome: ENDED }))
-        : [];
-      this.#ended = [...this.#ended, ...ended].slice(-KEPT_ALERTS);
+      const { incidents } = this.#deps;
+      for (const alert of running ? this.#show(running) : [])
+        incidents.keep({ ...alert, isActive: false, endedAt: running?.lastAt ?? now, outcome: ENDED });
+      incidents.endEarlier((alert) => alert.rule === tripLabelOf(rule));
+
       this.#episodes.delete(rule.name);
       this.#end("tripwire.cleared", tripLabelOf(rule), `The rule "${rule.name}" no longer trips.`);
     } else return;
@@ -152,7 +161,10 @@ export class OwnAlerts {
   }
 
   #noteTrip(own: OwnRule, reading: OwnReading, head: Block): void {
-    const told = { block: Number(head.number), time: Number(head.timestamp), reading };
+    const now = Number(head.timestamp);
+    const { block = Number(head.number), time = now } =
+      this.#deps.incidents.resumeRule(tripLabelOf(own)) ?? {};
+    const told = { block, time, reading };
     const running = this.#episodes.get(own.name);
     const episode = running ?? {
       own,
@@ -165,10 +177,10 @@ export class OwnAlerts {
     };
 
     episode.reading = reading;
-    episode.lastAt = told.time;
+    episode.lastAt = now;
     this.#episodes.set(own.name, episode);
 
-    const isRecent = told.time - episode.told.time <= QUIET_SECONDS;
+    const isRecent = now - episode.told.time <= QUIET_SECONDS;
     if (running !== undefined && (isRecent || !isNews(own, running.told.reading, reading))) return;
 
     episode.told = told;

@@ -3,6 +3,7 @@ import type { Block } from "../../../chain/chain-reader.ts";
 import type { Hex } from "../../../lib/hex.ts";
 import type { ChainDeps } from "../../../node/chain-parts.ts";
 import type { Outcome } from "../freezer.ts";
+import type { Incidents } from "../incidents.ts";
 import type { AlertState, OwnRuleState } from "../types.ts";
 import type { Watcher } from "../watcher.ts";
 import type { JudgedTrip } from "./accepted.ts";
@@ -15,6 +16,7 @@ import { OwnWatch } from "./watch.ts";
 interface Deps extends Pick<ChainDeps, "config" | "rpc" | "clock" | "log" | "metrics" | "store"> {
   readonly signal: AbortSignal;
   readonly outbox: Outbox;
+  readonly incidents: Incidents;
   /** Undefined on a node that can order no freeze. */
   readonly guardian: Hex | undefined;
   readonly listWatchers: () => readonly Watcher[];

@@ -124,7 +124,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
     readAlerts().conclude(pool, asset, { kind: "frozen", sentence: "Frozen." });
     const [frozen] = listIncidents();
 
-    reopenAlerts();
+    expect(reopenAlerts().all.some(isInDoubt), "before the first look").to.equal(true);
     await lookAfter(60);
     expect(frozen).to.include({ isActive: true, isFrozen: true });
     expect(listIncidents()).to.deep.equal([frozen]);

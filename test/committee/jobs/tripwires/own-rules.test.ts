@@ -6,6 +6,7 @@ import {
   describeOwnAcceptance,
   isAccepted,
 } from "../../../../committee/jobs/tripwires/own-rules/accepted.ts";
+import { Incidents } from "../../../../committee/jobs/tripwires/incidents.ts";
 import { OwnAlerts } from "../../../../committee/jobs/tripwires/own-rules/alerts.ts";
 import { CalmTimes } from "../../../../committee/jobs/tripwires/own-rules/calm-times.ts";
 import { OwnChains } from "../../../../committee/jobs/tripwires/own-rules/chains.ts";
@@ -298,6 +299,7 @@ describe("A rule of the DAO's own", () => {
         metrics: createMetrics("test"),
         guardian: undefined,
         listWatchers: () => [],
+        incidents: new Incidents(openSqliteStore(":memory:"), silentLogger),
       };
       const alerts = new OwnAlerts({ ...deps, outbox: outbox as never }, [rule]);
 
@@ -322,6 +324,50 @@ describe("A rule of the DAO's own", () => {
     const again = start(["own:bridge", "unread:bridge"]);
     expect(again(9_100n, null)).to.deep.equal([]);
     expect(again(9_200n, "calm")).to.deep.equal(["tripwire.sighted", "tripwire.cleared"]);
+  });
+
+  it("is one incident across a restart, and says after its end that its freeze was lifted", () => {
+    const rule = aRule({ slot: 0, changesFrom: 0, mode: "act", assets: [SOMEBODY] });
+    const subject = { pool: "0x01", asset: rule.assets[0]! } as const;
+    const watcher = { plan: subject, survey: { assets: [{ ...subject, name: "LINK" }], liftOf: () => [] } };
+    const store = openSqliteStore(":memory:");
+    const start = () => {
+      const incidents = new Incidents(store, silentLogger);
+      const deps = {
+        log: silentLogger,
+        metrics: createMetrics("test"),
+        outbox: { open: [], add: () => undefined },
+      };
+      const alerts = new OwnAlerts(
+        { ...deps, incidents, guardian: SOMEBODY, listWatchers: () => [watcher] } as never,
+        [rule],
+      );
+      const see = (timestamp: bigint, verdict: Verdict): void => {
+        alerts.follow([{ rule, verdict, fault: null, isBlind: false }], {
+          number: timestamp,
+          timestamp,
+        } as Block);
+      };
+
+      return { incidents, alerts, see };
+    };
+    const trip: OwnReading = { block: 1, hash: toWord(0n), at: 0, value: toWord(1n) };
+    start().see(100n, trip);
+
+    const { incidents, alerts, see } = start();
+    expect(incidents.listEarlier(9_000)[0]).to.include({ time: 100, isActive: true });
+    see(9_000n, trip);
+    expect([incidents.listEarlier(9_000), alerts.all.map(({ time }) => time)]).to.deep.equal([[], [100]]);
+
+    alerts.conclude(alerts.episodes[0]!, subject.pool, subject.asset, {
+      kind: "frozen",
+      sentence: "Frozen.",
+    });
+    see(10_000n, "calm");
+    expect(incidents.ended[0]).to.include({ time: 100, isActive: false, isFrozen: true });
+
+    incidents.endFreeze(subject, "Lifted.");
+    expect(incidents.ended[0]).to.include({ isFrozen: false, outcome: "Lifted." });
   });
 
   it("is drafted for the code and the admin of a proxy, and for no other token", async () => {
