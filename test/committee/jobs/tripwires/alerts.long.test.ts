@@ -197,7 +197,7 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
 
     await quote(feed, 3.8);
     expect(await lookAfter(12), "a gap of 5 % trips no rule").to.deep.equal([false, undefined, undefined]);
-    expect(reopenAlerts().all).to.deep.equal([]);
+    expect(reopenAlerts().all.map(isInDoubt)).to.deep.equal([false]);
   });
 
   it("is not ended by a source that agreed with the pool all along", async () => {
