@@ -1,6 +1,6 @@
 // What the page is sending. There is one attempt at a time, on all tabs, and it outlasts the form that began it.
 import { useEffect, useState } from "preact/hooks";
-import { WrongChain } from "./network.ts";
+import { WrongChain, bindToChain } from "./network.ts";
 import { recall, remember } from "./storage.ts";
 import { RECEIPT_MS, readEnd, sentenceOf } from "./transaction.ts";
 import type { Sending, TransactionState } from "./transaction.ts";
@@ -40,7 +40,7 @@ const FOREIGN: Attempt = {
 };
 
 const MINED =
-  "Your last transaction is mined. If it was only an approval, the payment itself is still to be made.";
+  "Your last transaction is mined. Look at what it has changed before you send another: an approval alone pays nothing.";
 const REVERTED = "The chain has refused your last transaction. The network fee is spent.";
 
 const listeners = new Set<() => void>();
@@ -116,17 +116,27 @@ export async function begin(
       wait(
         "Sent. Waiting for the chain.",
         SLOW_MS,
-        "Not on the chain yet. A Safe waits for its other signers.",
+        "The page has not found it on the chain yet. A Safe waits for its other signers.",
       );
     if (state === "unknown")
-      say(`It is not known whether this will go through, so the page watches the chain. ${words}`, "stalled");
+      say(`It is not known whether this will go through, and the page keeps watching. ${words}`, "stalled");
   };
 
   awaitWallet();
   try {
-    say(await action({ ...place, onState, signal, isClosed: () => !origin.isShown }), "over", {
-      isLasting: origin.closesOnSuccess,
-    });
+    say(
+      await action({
+        ...place,
+        wallet: bindToChain(place.wallet, place.chainId),
+        onState,
+        signal,
+        isClosed: () => !origin.isShown,
+      }),
+      "over",
+      {
+        isLasting: origin.closesOnSuccess,
+      },
+    );
   } catch (error) {
     say(sentenceOf(error), "over", { isOnWrongChain: error instanceof WrongChain });
   }

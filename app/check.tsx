@@ -49,7 +49,14 @@ export function Check({ chainId, marketId, score, vote, market, onOutdated }: Ch
   const [isRunning, setRunning] = useState(false);
   const worker = useRef<Worker | null>(null);
   /** A result stands only as long as the page shows what was checked. */
-  const checked = JSON.stringify([marketId, score.observedAt, score.scoreBps, vote && wordsShown(vote), market && figuresShown(market)]);
+  const checked = JSON.stringify([
+    marketId,
+    score.observedAt,
+    score.scoreBps,
+    score.spreadBps,
+    vote && wordsShown(vote),
+    market && figuresShown(market),
+  ]);
   const turn = useRef(0);
   useEffect(() => {
     setFindings([]);
@@ -131,7 +138,13 @@ export function Check({ chainId, marketId, score, vote, market, onOutdated }: Ch
   );
 }
 
-const figuresShown = ({ members, movedBy, baselineBps, pool }: ShownMarket): unknown[] => [members, movedBy, baselineBps, pool];
+const figuresShown = ({ fallBps, members, movedBy, baselineBps, pool }: ShownMarket): unknown[] => [
+  fallBps,
+  members,
+  movedBy,
+  baselineBps,
+  pool,
+];
 
 const wordsShown = ({ title, text, does, calls, why, unchecked, names, risk }: VoteState) => [
   title,

@@ -26,6 +26,18 @@ export const chainOf = async (wallet: Provider): Promise<number> =>
 /** The wallet is on another chain, and may be asked to change. */
 export class WrongChain extends BallotError {}
 
+const OF_ANY_CHAIN = /^(eth_chainId|eth_accounts|eth_requestAccounts|wallet_)/;
+
+/** Its owner can switch a wallet at any time. This one then refuses, so that nothing is read from or sent to another chain. */
+export const bindToChain = (wallet: Provider, chainId: number): Provider => ({
+  async request(call) {
+    if (!OF_ANY_CHAIN.test(call.method) && (await chainOf(wallet).catch(() => NaN)) !== chainId)
+      throw new WrongChain(`Your wallet is no longer on ${chainName(chainId)}.`);
+
+    return wallet.request(call);
+  },
+});
+
 export async function connect({ wallet, chainId }: Sending, subject = "vote"): Promise<string> {
   const [account] = (await wallet.request({ method: "eth_requestAccounts" })) as readonly string[];
   if (account === undefined) throw new BallotError("Your wallet shows no account. Unlock it and try again.");

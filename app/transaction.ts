@@ -48,6 +48,9 @@ const REPLACED = "The transaction was cancelled or replaced in your wallet.";
 const PERHAPS_REPLACED =
   "Another transaction of your account was mined, so this one may have been cancelled or replaced.";
 
+const OUT_OF_SIGHT =
+  "It cannot see the chain now, because your wallet is on another one or does not answer. Switch it back.";
+
 /** Codes with which a wallet turns a request down before it signs anything. No endpoint has them. */
 const TURNED_DOWN: Readonly<Record<number, string>> = {
   4100: "Your wallet does not let this page use the account. Connect it there, then try again.",
@@ -67,6 +70,7 @@ const describeError = (error: unknown): string =>
     : "Another request may be open in your wallet. Answer it there.";
 
 function explainRefusal(error: unknown): string | undefined {
+  if (error instanceof BallotError) return `${error.message} Nothing was sent.`;
   if (isRefusal(error)) return "You cancelled. Nothing was sent.";
 
   const code = findCode(error, Object.keys(TURNED_DOWN).map(Number));
@@ -179,7 +183,7 @@ export async function send(
   onState("asked");
   const request = new WalletRequest(wallet, transaction);
   let told: TransactionState = "asked";
-  let before: End | Spent = "no";
+  let before: End | Spent | null = "no";
   let isDoubted = false;
 
   for (;;) {
@@ -191,10 +195,11 @@ export async function send(
     if (state === "refused") throw new BallotError(words);
 
     // The nonce comes first: what has spent it shows in the answers that follow.
-    const outcome =
-      (await onChain({ wallet, chainId }, async () =>
-        readOutcome({ state, hash }, wallet, await readSpent(hash), look),
-      )) ?? "no";
+    const outcome = await onChain({ wallet, chainId }, async () =>
+      readOutcome({ state, hash }, wallet, await readSpent(hash), look),
+    );
+    if (state !== "asked" && (outcome === null) !== (before === null))
+      onState(outcome === null ? "unknown" : state, outcome === null ? OUT_OF_SIGHT : words);
 
     // All else must be seen twice, since the transaction may have been mined between two questions.
     if (outcome === "done" || outcome === "reverted") {

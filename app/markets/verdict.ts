@@ -162,17 +162,22 @@ function findFalls(pool: PoolView): Finding[] {
   });
 }
 
+/** One for each, pauses first. */
 function findStops({ assets, restrictions }: PoolView, { now }: Situation): Finding[] {
-  const stops = restrictions?.filter(isStop) ?? [];
-  const first = stops.find(({ kind }) => kind === "paused") ?? stops[0];
+  if (restrictions === null) {
+    const stopped = assets.filter((asset) => nameStop(asset) !== undefined);
 
-  if (first === undefined) {
-    const stopped = restrictions === null ? assets.filter((asset) => nameStop(asset) !== undefined) : [];
     return stopped.length === 0 ? [] : [["caution", `Lending is restricted for ${nameSome(stopped)}.`]];
   }
 
-  const since = first.cause === null ? "" : ` That began ${span(now - first.cause.time)} ago.`;
-  return [["caution", `${withNames(first.title, {})}.${since}`]];
+  return restrictions
+    .filter(isStop)
+    .toSorted((a, b) => Number(b.kind === "paused") - Number(a.kind === "paused"))
+    .map(({ title, cause }) => {
+      const since = cause === null ? "" : ` That began ${span(now - cause.time)} ago.`;
+
+      return ["caution", `${withNames(title, {})}.${since}`];
+    });
 }
 
 /** What is unusual without being a restriction is told, but leaves the level as it is. */

@@ -181,6 +181,12 @@ describe("The verdict on a pool", () => {
       "calm",
       /For WETH, that goes by linked/,
     ],
+    [
+      "a second asset is frozen",
+      { timeline: { restrictions: [aRestriction(60), aRestriction(90, { title: "LINK is frozen" })] } },
+      "caution",
+      /WETH is frozen.*LINK is frozen/,
+    ],
     ["an asset was retired long ago", { ...OLD_FREEZE, ...RETIRED }, "calm", /normal/],
     ["a main asset was frozen long ago", OLD_FREEZE, "caution", /frozen/],
     [

@@ -23,12 +23,12 @@ const connectPayer = (answers: "never" | "an error" | "a hash") => async (page: 
     const word = (value) => "0x" + BigInt(value).toString(16).padStart(64, "0");
     const answers = { never: () => new Promise(() => {}), "an error": () => Promise.reject({ code: -32603 }), "a hash": () => word(1) };
     const replies = {
-      eth_chainId: () => "0x7a69",
+      eth_chainId: () => (window.isAway ? "0xa4b1" : "0x7a69"),
       eth_accounts: () => ["${BORROWER}"],
       eth_requestAccounts: () => ["${BORROWER}"],
       eth_call: () => word(window.isMined ? 3e9 : 5e9),
       eth_getTransactionReceipt: () => (window.isMined ? { status: "0x1" } : null),
-      eth_getBlockByNumber: () => ({ number: "0x0", timestamp: "0x0" }),
+      eth_getBlockByNumber: () => ({ number: window.isAway ? "0xffffff" : "0x0", timestamp: "0x0" }),
       eth_sendTransaction: () => (window.asked++, answers["${answers}"]()),
     };
     window.asked = 0;
@@ -113,6 +113,27 @@ describe("A loan in danger", () => {
 
       await says(page, "Your last transaction is mined.");
       await other.locator(".attempt").waitFor({ state: "detached" });
+    });
+  });
+
+  it("says that it cannot look while the wallet is on another chain, and can repay once it is back", () => {
+    const routes = {
+      ...stateOf(aState()),
+      "/api/loan": () => Promise.resolve({ ...aSoldBorrower(), block: 9 }),
+    };
+
+    return visit({ path: "loan", routes, prepare: connectPayer("a hash") }, async (page) => {
+      await repay(page);
+      await says(page, "Sent. Waiting for the chain.");
+      await page.evaluate("window.isAway = true");
+      await says(page, "It cannot see the chain now");
+
+      await page.getByRole("button", { name: "I have checked my wallet" }).click();
+      await page.waitForTimeout(2_000);
+      await page.evaluate("window.isAway = false");
+
+      await page.getByRole("button", { name: "Repay 1,701 USDC" }).click();
+      await page.waitForFunction("window.asked === 2");
     });
   });
 

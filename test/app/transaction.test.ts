@@ -105,7 +105,10 @@ describe("A transaction of the page", () => {
   }
 
   it("is not judged by another chain to which the wallet has switched", async () => {
-    expect(await follow(giveHash, "on another chain")).to.deep.equal({ states: "asked sent", end: null });
+    expect(await follow(giveHash, "on another chain")).to.deep.equal({
+      states: "asked sent unknown",
+      end: null,
+    });
   });
 
   it("is found on the chain although its wallet never answers", async () => {

@@ -250,10 +250,11 @@ export class Alerts {
       this.#tell("tripwire.tripped", alert, `${alert.sentence} ${alert.outcome}`);
     }
 
+    this.incidents.endEarlier((alert) => alert.pool === pool && alert.rule === "undone", describeRedone);
     for (const [key, { alert }] of this.#undone) {
       if (alert.pool !== pool || undone.some(({ asset }) => asset === alert.asset)) continue;
 
-      const outcome = `The freeze of ${alert.name} is no longer undone: it stands again, the DAO has lifted it, or nodes have stopped trying to restore it. Check the asset's restriction.`;
+      const outcome = describeRedone(alert);
       const ended = { ...alert, isActive: false, endedAt: Number(head.timestamp), outcome };
       this.#undone.delete(key);
       this.incidents.keep(ended);
@@ -317,6 +318,9 @@ export class Alerts {
     this.outbox.add(event, about, text);
   }
 }
+
+const describeRedone = (alert: AlertState): string =>
+  `The freeze of ${alert.name} is no longer undone: it stands again, the DAO has lifted it, or nodes have stopped trying to restore it. Check the asset's restriction.`;
 
 const describeDoubt = ({ name, rivals, caution }: Finding): string =>
   rivals.length === 0

@@ -33,8 +33,7 @@ const LONGEST_PAUSE_SECONDS = 86_400;
 /** A stored trip may be ten minutes old, and an alert lasts for ten more. */
 const STILL_OPEN_SECONDS = 1_200;
 
-const NEVER_FROZEN = "The rule has not had it frozen.";
-const NO_LONGER_FROZEN = "Its freeze has ended, or the DAO has accepted its cause.";
+const NOT_FROZEN = "This node knows of no freeze that stands because of it.";
 
 const isOfRule = (a: AlertState, b: Subject & Pick<AlertState, "rule">): boolean =>
   a.pool === b.pool && a.asset === b.asset && a.rule === b.rule;
@@ -49,11 +48,10 @@ export const endFreezeIn = (alert: AlertState, { pool, asset }: Subject, outcome
     : alert;
 
 /** What was being done about a trip is no longer true after its end. */
-export function toEnded({ alert, lastAt, told }: Incident): AlertState {
-  const outcome = alert.isFrozen ? alert.outcome : told.includes("lifted") ? NO_LONGER_FROZEN : NEVER_FROZEN;
-
-  return { ...alert, isActive: false, endedAt: lastAt, outcome };
-}
+export const toEnded = (
+  { alert, lastAt }: Incident,
+  outcome = alert.isFrozen ? alert.outcome : NOT_FROZEN,
+): AlertState => ({ ...alert, isActive: false, endedAt: lastAt, outcome });
 
 /** The incidents that have ended, and those that an earlier run has left open. */
 export class Incidents {
@@ -119,8 +117,8 @@ export class Incidents {
   }
 
   /** Ends incidents of an earlier run that have not tripped again. */
-  endEarlier(isOver: (alert: AlertState) => boolean): void {
-    for (const one of this.#earlier) if (isOver(one.alert)) this.keep(toEnded(one));
+  endEarlier(isOver: (alert: AlertState) => boolean, describe?: (alert: AlertState) => string): void {
+    for (const one of this.#earlier) if (isOver(one.alert)) this.keep(toEnded(one, describe?.(one.alert)));
     this.#earlier = this.#earlier.filter(({ alert }) => !isOver(alert));
   }
 

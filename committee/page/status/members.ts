@@ -45,11 +45,11 @@ export function listMemberProblems(committee: Committee): string[] {
     : ofSigning;
 }
 
-/** A gate's members sign only when there is a proposal, so being connected is all that they can show. */
+/** Being connected is all that counts for a member whose signatures are not known, as for those of a gate. */
 export function addNetwork(status: CommitteeStatus, network: NetworkStatus): CommitteeStatus {
   const isGate = status.round === null;
-  const isRunning = ({ member, isSigning }: MemberStatus): boolean =>
-    network.connected.includes(member) && (isGate || isSigning);
+  const isRunning = ({ member, isSigning, lastRound }: MemberStatus): boolean =>
+    network.connected.includes(member) && (lastRound === null || isSigning);
 
   const problems = [
     ...status.problems.filter((problem) => problem !== GATE_UNHEARD),

@@ -153,7 +153,7 @@ describe("The commands that read the DAO's record", () => {
 
     it("counts a member of a committee with rounds only if it both signs and is connected", async () => {
       const gate = await look();
-      const members = gate.members.map((one) => ({ ...one, isSigning: one.member < 5 }));
+      const members = gate.members.map((one) => ({ ...one, lastRound: 1, isSigning: one.member < 5 }));
       const listProblems = (...connected: number[]): readonly string[] =>
         addNetwork({ ...gate, round: 1, members }, { connected, assets: [] }).problems;
 

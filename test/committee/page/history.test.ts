@@ -72,8 +72,8 @@ describe("A loan's history, as /api/loan gives it", function () {
     expect(liquidation).to.deep.include({
       kind: "liquidation",
       repaid: { name: "USDC", amount: 1_500 },
-      feeUsd: null,
     });
+    expectNearly(liquidation!.feeUsd, 0.05 * 1_500, 0.01);
     expect(repayment).to.include({ kind: "repayment", time: repaidAt });
     expectNearly(repayment!.feeUsd, repayment!.taken.amount * 130 - repayment!.repaid.amount, 0.01);
     expectNearly(repayment!.healthBefore, 1.079, 0.001);

@@ -43,6 +43,9 @@ const SAME_ERROR_SECONDS = 3_600;
 /** A hold buys time for a correction. An error that has outlasted this would only spend each week's budget. */
 const LONGEST_ERROR_SECONDS = 86_400;
 
+/** A price that has stayed within this factor during the last day's readings has no part in a collapse. */
+const STEADY_FACTOR = 2;
+
 const holdsIn = (readings: readonly Reading[], test: (reading: Reading) => boolean): boolean =>
   readings.length > 0 && readings.every(test);
 
@@ -55,12 +58,20 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
 }
 
 /**
- * W1: only a named source that rests on no feed of the pool's price can check a jump of that price. Of the market's own feed,
- * which stands in where none is named, the node does not know what it rests on.
+ * W1: a source checks a jump only if nothing that it rests on may have failed with the price. So it is named, shares no feed with
+ * that price, and is not converted at a price that has itself been far off. What the market's own feed rests on is not known.
  */
 function keepIndependent(series: readonly Seen[], watcher: Watcher, asset: Hex): Seen[] {
   const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
-  const independent = [...feeds, ...exchanges].filter((source) => !watcher.sharesFeed(asset, source));
+  const isConvertedSoundly = (source: Hex): boolean => {
+    const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
+    const prices = paidIn ? watcher.seriesOf(paidIn, "price-jump").flatMap(({ price }) => price ?? []) : [];
+
+    return prices.length === 0 || Math.max(...prices) < STEADY_FACTOR * Math.min(...prices);
+  };
+  const independent = [...feeds, ...exchanges].filter(
+    (source) => !watcher.sharesFeed(asset, source) && isConvertedSoundly(source),
+  );
 
   return series.map(({ others = [], ...reading }) => ({
     ...reading,

@@ -141,6 +141,28 @@ describe("The doubt about a price of LINK, which the pool has at 4 dollars", () 
     ]);
   });
 
+  it("ends an undone freeze at the first look after a restart, if the freeze stands again", async () => {
+    const { watcher, deps, readAlerts, reopenAlerts, lookAfter } = await watchWith({});
+    await lookAfter(12);
+    const { pool } = watcher.plan;
+    const head = await deps.rpc.head(NEVER);
+    const undone = {
+      watcher,
+      asset: watcher.survey.assets[0]!.asset,
+      name: "LINK",
+      rule: "undone",
+      at: 0,
+    } as const;
+    readAlerts().followUndone(pool, [undone], head, () => true);
+    await lookAfter(12);
+
+    expect(reopenAlerts().all.map(({ isActive }) => isActive)).to.deep.equal([true]);
+    readAlerts().followUndone(pool, [], head, () => true);
+
+    expect(readAlerts().all[0]).to.include({ isActive: false });
+    expect(readAlerts().all[0]!.outcome).to.contain("is no longer undone");
+  });
+
   it("stands from a node's start if it should follow the dollar, and peers can check that", async () => {
     const { watcher, deps, lookAfter } = await watchWith({ follows: "dollar" });
     await lookAfter(12);

@@ -10,6 +10,7 @@ import { ASSET } from "./aScriptedPool.ts";
 
 const STAND_IN = "0x02";
 const DEPENDENT = "0x03";
+const CONVERTED = "0x04";
 
 /** The pool's price, and the market's where a source works, for ten minutes unless it says otherwise. */
 interface Stretch {
@@ -29,7 +30,12 @@ function judge(
   const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
   const series: Reading[] = [];
   const watcher = {
-    plan: { limitsOf: () => THRESHOLDS, sourcesOf: () => ({ feeds: ["0x01"], exchanges: [DEPENDENT] }) },
+    plan: {
+      limitsOf: () => THRESHOLDS,
+      sourcesOf: () => ({ feeds: ["0x01"], exchanges: [DEPENDENT, CONVERTED] }),
+    },
+    // The asset that it pays in has the same prices, and so has collapsed too.
+    judgementOf: () => ({ paidIn: new Map([[CONVERTED, "0x05"]]) }),
     sharesFeed: (_: string, source: string) => source === DEPENDENT,
     seriesOf: () => series,
   } as unknown as Watcher;
@@ -79,14 +85,14 @@ describe("The verdict on a price, by which members sign holds", () => {
       judge([100, 5, 100].map((price) => ({ price, market: price, source })));
 
     expect(fall("0x01")[1]).to.equal("right");
-    for (const source of [STAND_IN, DEPENDENT])
+    for (const source of [STAND_IN, DEPENDENT, CONVERTED])
       expect(fall(source)).to.deep.equal(["right", "too low", "right"]);
   });
 
   it("L6 holds a collapse for hours, whatever a dependent source says meanwhile", () => {
     const jump = { at: 600, fromPrice: 100, hasFallen: true };
 
-    for (const source of [STAND_IN, DEPENDENT]) {
+    for (const source of [STAND_IN, DEPENDENT, CONVERTED]) {
       const said = [5, 4.6, 5, 1, 5, 30, 5, 100, 5].map((market) => ({
         price: 5,
         market,

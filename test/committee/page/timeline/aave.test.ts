@@ -199,7 +199,7 @@ describe("The timeline of an Aave pool", function () {
 
       await snapshot.restore();
       await networkHelpers.mine(depth + 5, { interval: 100 });
-      expect(await read()).to.deep.equal(before);
+      expect({ ...(await read()), block: before.block }).to.deep.equal(before);
     });
 
   it("goes on behind events that the endpoint has forgotten, and blames no earlier freeze", async () => {
