@@ -127,7 +127,7 @@ export async function begin(
     say(
       await action({
         ...place,
-        wallet: bindToChain(place.wallet, place.chainId),
+        wallet: bindToChain(place.wallet, place.chainId, signal),
         onState,
         signal,
         isClosed: () => !origin.isShown,

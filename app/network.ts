@@ -29,10 +29,11 @@ export class WrongChain extends BallotError {}
 const OF_ANY_CHAIN = /^(eth_chainId|eth_accounts|eth_requestAccounts|wallet_)/;
 
 /** Its owner can switch a wallet at any time. This one then refuses, so that nothing is read from or sent to another chain. */
-export const bindToChain = (wallet: Provider, chainId: number): Provider => ({
+export const bindToChain = (wallet: Provider, chainId: number, signal: AbortSignal): Provider => ({
   async request(call) {
     if (!OF_ANY_CHAIN.test(call.method) && (await chainOf(wallet).catch(() => NaN)) !== chainId)
       throw new WrongChain(`Your wallet is no longer on ${chainName(chainId)}.`);
+    if (call.method === "eth_sendTransaction") signal.throwIfAborted();
 
     return wallet.request(call);
   },

@@ -185,6 +185,7 @@ export async function send(
   let told: TransactionState = "asked";
   let before: End | Spent | null = "no";
   let isDoubted = false;
+  let isOutOfSight = false;
 
   for (;;) {
     await (told === "asked" ? Promise.race([request.answered, pause(RECEIPT_MS)]) : pause(RECEIPT_MS));
@@ -198,8 +199,11 @@ export async function send(
     const outcome = await onChain({ wallet, chainId }, async () =>
       readOutcome({ state, hash }, wallet, await readSpent(hash), look),
     );
-    if (state !== "asked" && (outcome === null) !== (before === null))
-      onState(outcome === null ? "unknown" : state, outcome === null ? OUT_OF_SIGHT : words);
+    if (state !== "asked" && (outcome === null) !== isOutOfSight) {
+      isOutOfSight = !isOutOfSight;
+      isDoubted = false;
+      onState(isOutOfSight ? "unknown" : state, isOutOfSight ? OUT_OF_SIGHT : words);
+    }
 
     // All else must be seen twice, since the transaction may have been mined between two questions.
     if (outcome === "done" || outcome === "reverted") {

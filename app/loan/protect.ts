@@ -191,7 +191,7 @@ export async function clear(place: Place, clearing: Clearing, sending: Sending):
   const transaction = encodeClearing(place, clearing.asset);
   const tried = { from: owner, ...transaction };
   if ((await read(wallet, tried)) === null)
-    throw new BallotError("Aave would refuse this now. Nothing was sent.");
+    throw new BallotError("Aave would refuse this now, or your wallet could not ask it. Nothing was sent.");
 
   const isDone = async () => {
     const [flags] = await ask(wallet, pool, "getUserConfiguration(address)", owner);

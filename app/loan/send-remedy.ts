@@ -120,7 +120,7 @@ async function pay(payment: Payment, sending: Sending): Promise<void> {
   const transaction = encodePayment(payment);
   const tried = { from: owner, ...transaction };
   if ((await read(sending.wallet, tried)) === null)
-    throw new BallotError("Aave would refuse this now. Nothing was sent.");
+    throw new BallotError("Aave would refuse this now, or your wallet could not ask it. Nothing was sent.");
 
   // A keeper lowers the debt too, and any transfer lowers the balance, so both must have moved.
   const isDone = async (): Promise<boolean | null> => {

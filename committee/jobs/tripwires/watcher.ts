@@ -162,6 +162,11 @@ export class Watcher {
     return this.#trust.feedsOf(asset);
   }
 
+  /** Whether all of those feeds are known. */
+  isTraced(asset: Hex): boolean {
+    return this.#trust.isTraced(asset);
+  }
+
   get depthFailures(): readonly unknown[] {
     return this.#trust.failures;
   }

@@ -1,7 +1,7 @@
 // Whether a pool's price is proven wrong, proven right, or neither. Only the first renews a hold, and only the second ends one.
 //
 // Each reading has an error: how far the pool's price is from its reference, beyond the gap that the DAO has accepted. The
-// reference is the market. Only where no independent source has worked since a jump is it the price from which that jump began.
+// reference is the market. Only where no sound source has worked since a jump is it the price from which that jump began.
 // - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
 // - Right takes readings without an error.
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
@@ -43,8 +43,8 @@ const SAME_ERROR_SECONDS = 3_600;
 /** A hold buys time for a correction. An error that has outlasted this would only spend each week's budget. */
 const LONGEST_ERROR_SECONDS = 86_400;
 
-/** A price that has stayed within this factor during the last day's readings has no part in a collapse. */
-const STEADY_FACTOR = 2;
+/** No crash of a major asset has come near this factor in a day, and a smaller error could not hide a collapse. */
+const STEADY_FACTOR = 5;
 
 const holdsIn = (readings: readonly Reading[], test: (reading: Reading) => boolean): boolean =>
   readings.length > 0 && readings.every(test);
@@ -58,52 +58,56 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
 }
 
 /**
- * W1: a source checks a jump only if nothing that it rests on may have failed with the price. So it is named, shares no feed with
- * that price, and is not converted at a price that has itself been far off. What the market's own feed rests on is not known.
+ * W1: after a jump, only sources count that are proven not to have failed with the price. A feed is, if it is named and was
+ * traced to other feeds. An exchange is, if the price at which it is converted has not collapsed or leapt too.
  */
-function keepIndependent(series: readonly Seen[], watcher: Watcher, asset: Hex): Seen[] {
+function keepSound(series: readonly Seen[], watcher: Watcher, asset: Hex): Seen[] {
   const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
   const isConvertedSoundly = (source: Hex): boolean => {
     const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
     const prices = paidIn ? watcher.seriesOf(paidIn, "price-jump").flatMap(({ price }) => price ?? []) : [];
 
-    return prices.length === 0 || Math.max(...prices) < STEADY_FACTOR * Math.min(...prices);
+    return prices.length > 0 && Math.max(...prices) < STEADY_FACTOR * Math.min(...prices);
   };
-  const independent = [...feeds, ...exchanges].filter(
-    (source) => !watcher.sharesFeed(asset, source) && isConvertedSoundly(source),
-  );
+  const sound = [
+    ...feeds.filter((source) => watcher.isTraced(asset) && !watcher.sharesFeed(asset, source)),
+    ...exchanges.filter(isConvertedSoundly),
+  ];
 
   return series.map(({ others = [], ...reading }) => ({
     ...reading,
-    others: others.filter(({ source }) => independent.includes(source)),
+    others: others.filter(({ source }) => sound.includes(source)),
   }));
 }
 
-/** Undefined unless the pool's price has jumped, and no source has worked at about its present level since. */
-function findUncheckedJump(
-  readSeries: () => readonly Reading[],
+/** A jump of the pool's price within the last day. The readings reach back no further, so they could not check an older one. */
+function findJump(
   trips: readonly Finding[],
   past: Past,
-  limits: Thresholds,
-) {
+  now: number,
+): Required<Omit<Jump, "isOfRawPrice">> | undefined {
   const trip = trips.find(
     ({ rule, trip: { market } }) => rule === "price-jump" && market === undefined,
   )?.trip;
-  const { at = NaN, fromPrice } = trip
-    ? { at: trip.evidence[0]?.at, fromPrice: trip.expected }
+  const {
+    at = NaN,
+    fromPrice,
+    hasFallen = false,
+  } = trip
+    ? { at: trip.evidence[0]?.at, fromPrice: trip.expected, hasFallen: trip.found < trip.expected }
     : (past.jump ?? {});
-  if (fromPrice === undefined) return undefined;
 
-  const series = readSeries();
-  const { at: now = 0, price = NaN } = series.at(-1) ?? {};
-  // The readings reach back no further, so they could not show that a source has confirmed an older jump.
-  if (now - at > LONGEST_ERROR_SECONDS) return undefined;
+  return fromPrice === undefined || now - at > LONGEST_ERROR_SECONDS
+    ? undefined
+    : { at, fromPrice, hasFallen };
+}
 
+/** Whether a source has worked since then, while the pool's price was at about its present level. */
+function isCheckedSince(at: number, series: readonly Reading[], limits: Thresholds): boolean {
+  const { price = NaN } = series.at(-1) ?? {};
   const isNear = ({ price: then = NaN }: Reading): boolean => Math.max(then / price, price / then) < 1.5;
-  const isChecked = series.some((one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)));
-  const hasFallen = trip ? trip.found < trip.expected : past.jump?.hasFallen === true;
 
-  return isChecked ? undefined : { fromPrice, hasFallen };
+  return series.some((one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)));
 }
 
 /** Of one pool. */
@@ -125,9 +129,8 @@ export class PriceVerdicts {
   judge(watcher: Watcher, asset: Hex, findings: readonly Finding[], past: Past): Verdict {
     const limits = watcher.plan.limitsOf(asset);
     const least = Math.min(limits.gapBps, limits.stuckBps) / 100_00;
-    const series = watcher.seriesOf(asset, "price-gap");
-    const last: Reading = series.at(-1) ?? { at: 0 };
-    const { at, price = NaN } = last;
+    const readings = watcher.seriesOf(asset, "price-gap");
+    const { at = 0, price = NaN } = readings.at(-1) ?? {};
 
     // A feed that a bound holds back proves nothing about the pool's price.
     const trips = findings
@@ -136,7 +139,11 @@ export class PriceVerdicts {
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const jump = findUncheckedJump(() => keepIndependent(series, watcher, asset), acting, past, limits);
+    const recent = findJump(acting, past, at);
+    const series = recent ? keepSound(readings, watcher, asset) : readings;
+    const last: Reading = series.at(-1) ?? { at };
+    const jump = recent && !isCheckedSince(recent.at, series, limits) ? recent : undefined;
+
     const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
     const errorOf = (one: Reading): number =>
       measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);

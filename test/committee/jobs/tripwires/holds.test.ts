@@ -17,6 +17,8 @@ interface Stretch {
   readonly price: number;
   readonly market?: number;
   readonly source?: string;
+  /** What further sources say. */
+  readonly echoes?: readonly { readonly source: string; readonly price: number }[];
   readonly rawPrice?: number;
   readonly minutes?: number;
 }
@@ -24,7 +26,11 @@ interface Stretch {
 /** Applies the real rules once a minute, and gives the verdict at the end of each stretch. */
 function judge(
   stretches: readonly Stretch[],
-  { mode = "act", ...given }: Partial<Past & Pick<Finding, "mode">> = {},
+  {
+    mode = "act",
+    isTraced = true,
+    ...given
+  }: Partial<Past & Pick<Finding, "mode"> & { isTraced: boolean }> = {},
   verdicts = new PriceVerdicts(),
 ): Verdict[] {
   const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
@@ -32,20 +38,25 @@ function judge(
   const watcher = {
     plan: {
       limitsOf: () => THRESHOLDS,
-      sourcesOf: () => ({ feeds: ["0x01"], exchanges: [DEPENDENT, CONVERTED] }),
+      sourcesOf: () => ({ feeds: ["0x01", DEPENDENT], exchanges: [CONVERTED] }),
     },
     // The asset that it pays in has the same prices, and so has collapsed too.
     judgementOf: () => ({ paidIn: new Map([[CONVERTED, "0x05"]]) }),
+    isTraced: () => isTraced,
     sharesFeed: (_: string, source: string) => source === DEPENDENT,
     seriesOf: () => series,
   } as unknown as Watcher;
 
-  return stretches.map(({ market, source = "0x01", minutes = 10, ...prices }) => {
+  return stretches.map(({ market, source = "0x01", echoes = [], minutes = 10, ...prices }) => {
     let verdict: Verdict = "unknown";
 
     for (let minute = 0; minute < minutes; minute++) {
       const others = market === undefined ? [] : [{ source, price: market, depthUsd: null }];
-      series.push({ at: 60 * series.length, ...prices, others });
+      series.push({
+        at: 60 * series.length,
+        ...prices,
+        others: [...others, ...echoes.map((echo) => ({ ...echo, depthUsd: null }))],
+      });
 
       const findings = PRICE_RULES.flatMap((rule) => {
         const trip = RULES[rule](series, THRESHOLDS) ?? judgeRawPrice(rule, series, THRESHOLDS);
@@ -104,6 +115,27 @@ describe("The verdict on a price, by which members sign holds", () => {
         new Set(["too low"]),
       );
     }
+  });
+
+  it("L6 judges a collapse alike with and without sources that may have failed with it", () => {
+    const jump = { at: 600, fromPrice: 100, hasFallen: true };
+    const sources = [STAND_IN, DEPENDENT, CONVERTED];
+
+    for (const market of [undefined, 5, 100]) {
+      const fall = (echoes: NonNullable<Stretch["echoes"]>): Verdict | undefined =>
+        judge([calm, { price: 5, echoes, minutes: 90, ...(market && { market }) }], { jump }).at(-1);
+      const expected = market === 5 ? "right" : "too low";
+
+      for (let count = 0; count <= sources.length; count++)
+        expect(
+          fall(sources.slice(0, count).map((source) => ({ source, price: 5 }))),
+          `${count} echoes`,
+        ).to.equal(expected);
+    }
+  });
+
+  it("L6 takes no confirmation from a feed if it is not known what the pool's price rests on", () => {
+    expect(judge([calm, { price: 5, market: 5 }], { isTraced: false }).at(-1)).to.equal("too low");
   });
 
   it("L6 proves nothing by a rule that only alerts", () => {
