@@ -10,7 +10,7 @@ import { RISK_CLASSES } from "../../committee/page/types.ts";
 import type { VoteState } from "../../committee/page/types.ts";
 import { wordsOf } from "../../committee/page/words.ts";
 import { withNames } from "../format.ts";
-import { CLASSES, bandsOf, classOf, standingOf } from "../standing.ts";
+import { bandsOf, classOf, standingOf } from "../standing.ts";
 
 const snapshotIn = (json: string): ProposalSnapshot => parseSnapshot(JSON.parse(json));
 
@@ -37,12 +37,12 @@ export function checkClass(vote: VoteState, check: CheckState): Answer {
   if (scoreBps === null) return wrong("The report holds no score, so it gives no class.");
   const [bands, { risk }] = [bandsOf(vote), vote];
   const signed = classOf(scoreBps + (spreadBps ?? 0), bands);
-  const said = `The signed score means ${CLASSES[signed].words.toLowerCase()}`;
+  const said = `The signed score means the class ${signed}`;
   if (RISK_CLASSES.indexOf(standingOf(vote).riskClass ?? "Low") < RISK_CLASSES.indexOf(signed))
     return wrong(`${said}; this page shows less.`);
   if (risk?.reason !== "scored" || risk.class === signed)
     return fine(`${said}, and this page shows no less.`);
-  const fixed = `the votes needed are those of ${CLASSES[risk.class].words.toLowerCase()}`;
+  const fixed = `the votes needed are those of the class ${risk.class}`;
   return risk.riskBps === scoreBps + (spreadBps ?? 0)
     ? wrong(`${said}, but ${fixed}. Only a change of the DAO's bands during the vote would explain that.`)
     : unknown(

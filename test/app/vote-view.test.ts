@@ -66,7 +66,7 @@ describe("The votes that a proposal needs", () => {
   });
 
   it("are not put down to risk where the score is missing, though a late high score still warns", () => {
-    expect(JSON.stringify(viewOf(UNSCORED))).not.to.match(/high risk|of 100/i);
+    expect(JSON.stringify(viewOf(UNSCORED))).not.to.match(/class Strict|of 100/i);
     expect(viewOf(UNSCORED).standing).to.deep.equal({ riskClass: null, words: "Not scored in time" });
 
     const { standing, need } = viewOf({ ...UNSCORED, score: DRAIN.score });

@@ -83,7 +83,10 @@ async function describeNewPolicy(plan: Plan, contract: string, call: Transaction
     adapter === undefined ? "" : ` in ${nameOf(target, names)}, through ${nameOf(adapter, names)}`;
 
   return (
-    sentences && [`${contract}.setPolicy for ${named.name}${where}:`, ...sentences.map((one) => `  ${one}`)]
+    sentences && [
+      `${contract}.setPolicy(${call.fragment.inputs[0]?.name ?? ""}: ${subject}) for ${named.name}${where}:`,
+      ...sentences.map((one) => `  ${one}`),
+    ]
   );
 }
 

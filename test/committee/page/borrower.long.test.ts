@@ -98,7 +98,7 @@ for (const protocol of PROTOCOLS) {
       await Promise.all(Array.from({ length: 20 }, (_, i) => ask(addressOf(`neighbour ${i}`))));
       expect(await ask(borrower), "the readings are used up").to.equal(second);
 
-      alerts = [{ isActive: true }];
+      alerts = [{ rule: "price-gap", isActive: true }];
       expect(await ask(borrower), "a new alert").to.include({ block: second!.block, isSuperseded: true });
       alerts = [];
 

@@ -193,7 +193,7 @@ describe("The page of a node on the real contracts", function () {
       [{ does: grant.does }, "other things of its calls"],
       [{ calls: grant.calls }, "other things of its calls"],
       [{ text: grant.text }, "another text"],
-      [{ risk: { ...vote.risk!, class: "Low" } }, "the votes needed are those of low risk"],
+      [{ risk: { ...vote.risk!, class: "Low" } }, "the votes needed are those of the class Low"],
       [{ risk: grant.risk, score: grant.score }, "this page shows less"],
       [{ id: grant.id }, "another proposal"],
       [{ governor: world.chain.addresses.oracle as Hex }, "another proposal"],

@@ -118,7 +118,7 @@ describe("Unedited drafts of bounds on sources that mislead", function () {
       const [signer, publicKey] = [`0x${digit.repeat(40)}`, `0x${digit.repeat(64)}`];
       return folder.write(
         `${digit}.json`,
-        JSON.stringify({ signer, gas: signer, publicKey, address: "a:1" }),
+        JSON.stringify({ signer, gas: signer, publicKey, address: `a:${digit}` }),
       );
     });
     const place = ["--rpc", endpoint.url, "--pool", core.aave.providerAddress, "--parameters", "core.json"];

@@ -41,7 +41,7 @@ describe("npx breakwater assess --parameters on an Aave with the reserves of Eth
       const [signer, publicKey] = [`0x${digit.repeat(40)}`, `0x${digit.repeat(64)}`];
       return folder.write(
         `${digit}.json`,
-        JSON.stringify({ signer, gas: signer, publicKey, address: "a:1" }),
+        JSON.stringify({ signer, gas: signer, publicKey, address: `a:${digit}` }),
       );
     });
     ({ text } = await drafted("core.json", "--depth", "WETH=50m", "--bond", "WETH", ...members));

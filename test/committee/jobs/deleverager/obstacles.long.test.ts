@@ -27,7 +27,7 @@ describe("A keeper and a loan with something in its way", () => {
   }
   const nameLink = () => kept.protect({ collaterals: [kept.tokens.WETH, kept.tokens.LINK] });
   const alertOnLink = () => [
-    { pool: lowerHex(kept.pool), asset: lowerHex(kept.tokens.LINK), isActive: true },
+    { pool: lowerHex(kept.pool), asset: lowerHex(kept.tokens.LINK), rule: "price-gap", isActive: true },
   ];
 
   async function fall(node = aKeeper(kept), usd = 130) {

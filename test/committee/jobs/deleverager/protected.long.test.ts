@@ -80,7 +80,12 @@ async function play(seed: number) {
     settings: { address: world.address, router: world.router, gasFeed: world.aave.feeds.WETH },
     tamper: mempool.tamper,
     alerts: () =>
-      [...alerted].map((asset) => ({ pool: lowerHex(world.pool), asset: lowerHex(asset), isActive: true })),
+      [...alerted].map((asset) => ({
+        pool: lowerHex(world.pool),
+        asset: lowerHex(asset),
+        rule: "price-gap",
+        isActive: true,
+      })),
   });
   story.push(
     JSON.stringify(rules, (_, value: unknown) => (typeof value === "bigint" ? Number(value) / 1e9 : value)),
