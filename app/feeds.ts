@@ -1,8 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { HistoryState, PageState } from "../committee/page/types.ts";
 import { useAnnouncedBlock } from "./new-block.ts";
-import { NO_RUN, firstHour, pastOf, stateAt, withLines } from "./run.ts";
-import type { Line, Run } from "./run.ts";
+import type { Run } from "./run.ts";
 
 /** What all pages show, wherever it comes from. */
 export interface Feed {
@@ -60,7 +59,8 @@ export async function ask<T>(path: string, signal: AbortSignal, body?: string): 
   return json;
 }
 
-const soon = (signal: AbortSignal): AbortSignal => AbortSignal.any([signal, AbortSignal.timeout(ANSWER_MS)]);
+export const soon = (signal: AbortSignal): AbortSignal =>
+  AbortSignal.any([signal, AbortSignal.timeout(ANSWER_MS)]);
 
 /** What the node says is worth more than what a browser says of a broken connection. */
 export const wordsOf = (error: unknown): string =>
@@ -76,7 +76,7 @@ const FOLLOW_UP_MS = 2_500;
  * Reads now, and again after each pause until a reading resolves with false. `retry` begins it anew, for whoever asks for
  * another try, and so does another `subject`. A hidden tab reads nothing until it is shown.
  */
-function useReading(
+export function useReading(
   pauseMs: number,
   begin: (signal: AbortSignal) => () => Promise<boolean>,
   subject: string | null = null,
@@ -190,59 +190,4 @@ export function useTitle(title: string | null): void {
   useEffect(() => {
     if (title !== null) document.title = `${title} · Breakwater`;
   }, [title]);
-}
-
-const LIVE_MS = 700;
-const HOUR_MS = 450;
-
-export function useRun(): Feed {
-  const [run, setRun] = useState<Run>(NO_RUN);
-  /** Null: the newest. */
-  const [chosen, setChosen] = useState<number | null>(null);
-  const [isPlaying, setPlaying] = useState(false);
-  const reading = useReading(LIVE_MS, (signal) => {
-    let told = NO_RUN;
-    let next = 0;
-    return async () => {
-      const path = `/api/run?from=${next}`;
-      const { lines, isOver } = await ask<{ lines: readonly Line[]; isOver?: boolean }>(path, soon(signal));
-      told = withLines(told, lines, isOver);
-      if (next === 0 && told.isOver) setChosen(firstHour(told));
-      if (lines.length > 0) setRun(told);
-      next += lines.length;
-      return !told.isOver;
-    };
-  });
-  const last = run.hours.length - 1;
-  const at = Math.min(chosen ?? last, last);
-  useEffect(() => {
-    if (!isPlaying) return undefined;
-    const timer = setTimeout(() => {
-      if (at < last) setChosen(at + 1);
-      else setPlaying(false);
-    }, HOUR_MS);
-    return () => {
-      clearTimeout(timer);
-    };
-  }, [isPlaying, at, last]);
-  return {
-    ...reading,
-    state: stateAt(run, at),
-    now: run.hours[at]?.hour ?? 0,
-    readPast: (name) => Promise.resolve(pastOf(name, run, at)),
-    player: {
-      run,
-      at,
-      isPlaying,
-      isLive: !run.isOver && at === last,
-      goTo: (hour) => {
-        setPlaying(false);
-        setChosen(hour >= last ? null : hour);
-      },
-      play: () => {
-        if (!isPlaying && at >= last) setChosen(0);
-        setPlaying(!isPlaying);
-      },
-    },
-  };
 }

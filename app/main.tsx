@@ -2,12 +2,12 @@ import { render } from "preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Account, ConnectionNotice, WalletChoice } from "./account.tsx";
-import { isOutdated, useNode, useRun, useTitle } from "./feeds.ts";
+import { isOutdated, useNode, useTitle } from "./feeds.ts";
 import type { Feed } from "./feeds.ts";
 import { span, utc } from "./format.ts";
 import { loadOnVisit } from "./load-on-visit.tsx";
 import { AttemptNotice } from "./sending.tsx";
-import { AlertsPage, Incident, TripwireAlerts, Tripwires } from "./tripwires.tsx";
+import { AlertsPage, TripwireAlerts, Tripwires } from "./tripwires.tsx";
 import { OneVote } from "./vote.tsx";
 import { Votes } from "./votes.tsx";
 
@@ -186,6 +186,7 @@ const MyLoan = loadOnVisit(async () => (await import("./loan/screen.tsx")).LoanS
 const Propose = loadOnVisit(async () => (await import("./propose/screen.tsx")).ProposeScreen);
 const MyVotes = loadOnVisit(async () => (await import("./account-page.tsx")).AccountPage);
 const PlayerBar = loadOnVisit(async () => (await import("./replay.tsx")).PlayerBar);
+const Incident = loadOnVisit(async () => (await import("./incident-run.tsx")).Incident);
 const Story = loadOnVisit(async () => (await import("./replay.tsx")).Story);
 const TrackRecord = loadOnVisit(async () => (await import("./record.tsx")).TrackRecord);
 
@@ -241,7 +242,11 @@ function Trouble({ isQuorumShown, ...feed }: Feed & { readonly isQuorumShown: bo
 }
 
 const NodePage = () => <Page {...useNode()} />;
-const RunPage = () => <Page {...useRun()} />;
+const RunPage = loadOnVisit(async () => {
+  const { useRun } = await import("./run-feed.ts");
+
+  return () => <Page {...useRun()} />;
+});
 
 const root = document.getElementById("app");
 if (root !== null)

@@ -5,9 +5,7 @@ import type {
   OwnRuleState,
   TripwiresState,
 } from "../committee/jobs/tripwires/types.ts";
-import { Table } from "./chart.tsx";
-import type { Player } from "./feeds.ts";
-import { count, listNames, price, usd, utc } from "./format.ts";
+import { count, listNames, price, utc } from "./format.ts";
 import { describeOutflow } from "./outflow.ts";
 
 interface Props {
@@ -19,7 +17,8 @@ type Named = Pick<AlertState, "name" | "pool">;
 
 function titleOf(alert: AlertState): string {
   const { name, rule, time, endedAt, isFrozen } = alert;
-  if (isOpen(alert)) return `${isFrozen ? `${name} was frozen` : `Alert for ${name}`} (${rule}, ${utc(time)}).`;
+  if (isOpen(alert))
+    return `${isFrozen ? `${name} was frozen` : `Alert for ${name}`} (${rule}, ${utc(time)}).`;
 
   const end = endedAt === undefined ? "" : ` to ${utc(endedAt)}`;
 
@@ -30,7 +29,9 @@ function titleOf(alert: AlertState): string {
 function describeCourse(alert: AlertState): string {
   const { rule, time, sentence, prices, isActive } = alert;
   const isNewer = prices !== undefined && prices.at > time && rule !== "price-jump";
-  const now = isNewer ? ` Now the pool has ${price(prices.poolUsd)}, and the market ${price(prices.referenceUsd)}.` : "";
+  const now = isNewer
+    ? ` Now the pool has ${price(prices.poolUsd)}, and the market ${price(prices.referenceUsd)}.`
+    : "";
 
   return isActive && !isNewer ? sentence : `At its beginning: “${sentence}”${now}`;
 }
@@ -53,14 +54,16 @@ function Alert({ canPropose, ...alert }: AlertState & { readonly canPropose: boo
           Propose to reopen
         </a>
       )}
-      {(isOpen(alert) || isFrozen) && (<details>
-        <summary>How the DAO lifts a freeze</summary>
-        <ol>
-          {lift.map((call) => (
-            <li key={call}>{call}</li>
-          ))}
-        </ol>
-      </details>)}
+      {(isOpen(alert) || isFrozen) && (
+        <details>
+          <summary>How the DAO lifts a freeze</summary>
+          <ol>
+            {lift.map((call) => (
+              <li key={call}>{call}</li>
+            ))}
+          </ol>
+        </details>
+      )}
     </div>
   );
 }
@@ -228,70 +231,3 @@ export const AlertsPage = ({ tripwires }: Props) => (
     <Tripwires tripwires={tripwires} />
   </>
 );
-
-const SIDES = [
-  ["guarded", "first", "Guarded by Breakwater"],
-  ["control", "second", "Left alone"],
-] as const;
-
-/** A known loss on two equal markets, block by block. */
-export function Incident({ run: { head, hours, isOver, result }, at }: Player) {
-  const blocks = hours.slice(0, at + 1).flatMap(({ incident }) => incident ?? []);
-  const now = blocks.at(-1);
-  if (head === null || now === undefined) return null;
-  const { vault } = now;
-  const rows = blocks
-    .toReversed()
-    .map(({ second, feedUsd, marketUsd, isFrozen, guarded, control }) => [
-      `${new Date(second * 1_000).toISOString().slice(11, 19)}: ${feedUsd.toPrecision(3)} / ${marketUsd.toPrecision(3)}`,
-      `${usd(guarded.badDebtUsd)}${isFrozen ? ", frozen" : ""}`,
-      usd(control.badDebtUsd),
-    ]);
-  return (
-    <>
-      <h1>{head.title}</h1>
-      <p class="soft">{head.story}</p>
-      <div class="sides">
-        {SIDES.map(([side, tone, name]) => (
-          <section key={side} class={`side ${tone}`}>
-            <h2>{name}</h2>
-            <p class="big">{usd(now[side].badDebtUsd)}</p>
-            <p>of loans that nobody can repay</p>
-            <p>The attacker has borrowed {usd(now[side].borrowedUsd)}.</p>
-          </section>
-        ))}
-      </div>
-      {vault && (
-        <section>
-          <h2>Two Morpho vaults, the same attack</h2>
-          <Table
-            head={["Vault", vault.isFrozen ? "Guarded, frozen" : "Guarded", "Left alone"]}
-            rows={[
-              ["Taken back into the vault", usd(vault.guarded.withdrawnUsd), usd(vault.control.withdrawnUsd)],
-              ["Borrowed by the attacker", usd(vault.guarded.borrowedUsd), usd(vault.control.borrowedUsd)],
-              ["Bad debt", usd(vault.guarded.badDebtUsd), usd(vault.control.badDebtUsd)],
-            ]}
-          />
-          <p class="soft">The vaults are stand-ins. They lend on the real Morpho Blue.</p>
-        </section>
-      )}
-      {isOver && at === hours.length - 1 && (
-        <section>
-          <h2>What it saved, and what it cannot</h2>
-          {result.summary?.map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-        </section>
-      )}
-      <section>
-        <h2>Block by block</h2>
-        <Table head={["Time: feed / exchange, USD", "Bad debt, guarded", "Bad debt, alone"]} rows={rows} />
-        {head.notes.map((note) => (
-          <p key={note} class="soft">
-            {note}
-          </p>
-        ))}
-      </section>
-    </>
-  );
-}

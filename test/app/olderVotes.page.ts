@@ -92,8 +92,9 @@ describe("A proposer's Markdown", () => {
   it("has a wide table that scrolls, and breaks no number", () =>
     withDrawnText(`${"|1,200,000".repeat(7)}|\n${"|-".repeat(7)}|\n|b`, async (page) => {
       const [first, second] = await page.locator(".their-words tr").all();
+      const [numbers, letter] = await Promise.all([first!.boundingBox(), second!.boundingBox()]);
 
-      expect((await first!.boundingBox())!.height).to.be.closeTo((await second!.boundingBox())!.height, 4);
+      expect(numbers!.height < 1.2 * letter!.height, "the numbers take one line").to.equal(true);
       await expectUsable(page);
     }));
 
