@@ -93,7 +93,7 @@ describe("npx breakwater deploy on Compound v3", function () {
     );
     await example.sign();
     expect(await example.check()).to.match(GREEN);
-    expect(await market.comet.pauseGuardian()).to.equal(example.addressOf("CometV3PauseAdapter"));
+    expect(await market.comet.pauseGuardian()).to.equal(example.addressOf("CometV3HoldingAdapter"));
   });
 
   it("refuses that step as a change of the live policy too", expectFineStepRefused);
