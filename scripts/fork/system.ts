@@ -142,10 +142,12 @@ async function openSystem(options: ForkOptions, source: Source, search: Borrower
     /** Null unless a DAO's own governor is gated. */
     dao: gate && (await openDao(fork, plan, gate)),
     committee,
-    /** All steps that took another's right than the deployer's. */
+    /** All steps by which another than the deployer has granted something. */
     grants:
       deployed.grants ??
-      deployment?.plan.steps.filter(({ by }) => by !== null && by !== deployment.deployer) ??
+      deployment?.plan.steps.filter(
+        ({ by, grantsNothing }) => by !== null && by !== deployment.deployer && grantsNothing !== true,
+      ) ??
       [],
     /** The assets that cannot be moved or scored, a sentence each. */
     gaps: describeGaps(deployed, deployment, market),

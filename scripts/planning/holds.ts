@@ -20,5 +20,5 @@ export function requireNoHold(reader: Plan, adapter: string, steps: readonly Ste
     isDone,
   );
 
-  return [{ ...check, needsNext: true }, ...steps];
+  return [{ ...check, needsNext: true, grantsNothing: true }, ...steps];
 }

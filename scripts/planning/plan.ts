@@ -87,6 +87,8 @@ export interface Step extends Call {
   readonly needsListing?: boolean;
   /** It is unsafe without the step behind it, so no proposal ends with it. */
   readonly needsNext?: boolean;
+  /** It takes an owner's right, but gives nobody any, so there is no role to take back. */
+  readonly grantsNothing?: boolean;
   /** The timelock's operation that it schedules or executes. */
   readonly operation?: string;
 }

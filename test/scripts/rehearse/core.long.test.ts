@@ -29,13 +29,14 @@ describe("A rehearsal on an Aave with the reserves and price adapters of Ethereu
       "stuck-feed",
       "bounds",
       "holds",
+      "roles",
       "values",
     ]);
     const findRow = (name: string): string | undefined =>
       drills["stuck-feed"].table?.rows.find(([symbol]) => symbol === name)?.join(": ");
 
     expect(failures).to.deep.equal([]);
-    expect(passed).to.deep.equal(["tripled-price", "stuck-feed", "bounds", "holds", "values"]);
+    expect(passed).to.deep.equal(["tripled-price", "stuck-feed", "bounds", "holds", "roles", "values"]);
     expect(findRow("WETH")).to.match(/after \d+ blocks?: \$0, against/);
     expect(findRow("wstETH")).to.contain("against collateral worth $60,000");
     expect(drills["tripled-price"].table?.rows.join("\n")).to.match(

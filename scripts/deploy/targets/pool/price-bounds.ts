@@ -141,7 +141,12 @@ function listSteps(open: readonly PlannedBound[], { planUpgrade }: PriceSources)
       (await Promise.all(group.map(({ isInstalled }) => isInstalled()))).every(Boolean);
     const all = [...group.flatMap(({ steps }) => steps), ...(planUpgrade ? [planUpgrade(areInstalled)] : [])];
 
-    return all.map((step, place): Step => ({ ...step, kind: "role", needsNext: place < all.length - 1 }));
+    return all.map((step, place): Step => ({
+      ...step,
+      kind: "role",
+      grantsNothing: true,
+      needsNext: place < all.length - 1,
+    }));
   });
 }
 
