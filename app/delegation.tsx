@@ -31,8 +31,8 @@ export function Delegation({ token, chainId, note, onDone }: Props) {
         Tokens count only once they are delegated, to yourself or to somebody else. They stay yours. {note}
       </p>
       <p class="small soft">
-        A risk gate takes votes that have just moved for a possible takeover. If they are many against the quorum,
-        the next proposals need more votes, up to the class Strict.
+        A risk gate takes votes that have just moved for a possible takeover. If they are many against the
+        quorum, the next proposals need more votes, up to the class Strict.
       </p>
       <div class="field">
         <label>

@@ -134,9 +134,9 @@ function Tables({ bins, course, skill, members = [], models }: ForecastsProps) {
   return (
     <section>
       <p class="soft">
-        The error is the mean squared error, from 0 to 1. An asset's base rate is the share of its forecasts that a fall
-        followed, and has an advantage: it is known only afterwards. Forecasts of one day overlap, and count
-        little more than a single one.
+        The error is the mean squared error, from 0 to 1. An asset's base rate is the share of its forecasts
+        that a fall followed, and has an advantage: it is known only afterwards. Forecasts of one day overlap,
+        and count little more than a single one.
       </p>
       {skill !== undefined && skill.baseLoss > 0 && (
         <div class="scrolls" tabIndex={0} role="region" aria-label="Errors">

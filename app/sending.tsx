@@ -24,13 +24,15 @@ export function useSending(chainId: number, then = "Try again.", closesOnSuccess
   );
 
   /** Null without a wallet. */
-  const start = wallet === undefined ? null : (action: Action) => void begin(origin, { wallet, chainId }, action);
-  const onSwitch = (): void =>
+  const start =
+    wallet === undefined ? null : (action: Action) => void begin(origin, { wallet, chainId }, action);
+  const onSwitch = (): void => {
     start?.(async (sending) => {
       await switchChain(sending);
 
       return `Your wallet is on ${chainName(chainId)}. ${then}`;
     });
+  };
   const news: News | null = attempt?.origin === origin ? { attempt, onSwitch } : null;
 
   return { news, isBusy: isOpen(attempt), isPending: news !== null && isOpen(attempt), start };
@@ -61,11 +63,13 @@ export const Status = ({
 export function AttemptNotice() {
   const attempt = useAttempt();
   const isStalled = attempt?.phase === "stalled";
-  if (attempt === null || attempt.text === "" || (attempt.origin?.isShown === true && !isStalled)) return null;
+  if (attempt === null || attempt.text === "" || (attempt.origin?.isShown === true && !isStalled))
+    return null;
 
   return (
     <p class={`attempt ${isStalled ? "trouble" : "panel"}`} role={isStalled ? "alert" : "status"}>
-      {attempt.text} {isStalled && "Nothing else is sent until your wallet or the chain shows what became of it. "}
+      {attempt.text}{" "}
+      {isStalled && "Nothing else is sent until your wallet or the chain shows what became of it. "}
       {attempt.phase !== "running" && (
         <button type="button" onClick={dismiss}>
           {isStalled ? "I have checked my wallet" : "OK"}

@@ -164,7 +164,11 @@ const Position = ({
         <li key={place}>
           <AssetMark name={name} />
           <span>
-            {name} <span class="small soft">{side}{isInDoubt && ", price in doubt"}</span>
+            {name}{" "}
+            <span class="small soft">
+              {side}
+              {isInDoubt && ", price in doubt"}
+            </span>
           </span>{" "}
           <b>{value}</b>
         </li>

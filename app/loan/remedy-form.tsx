@@ -64,10 +64,7 @@ export function RemedyForm({ owner, opened, onClose, ...view }: FormProps) {
   const units = remedy === undefined ? null : checkAmount(typed, remedy);
 
   return (
-    <FormPanel
-      title={REMEDY_NAMES[opened.kind]}
-      onClose={onClose}
-    >
+    <FormPanel title={REMEDY_NAMES[opened.kind]} onClose={onClose}>
       <fieldset disabled={sender.isPending}>
         {choices.some((one) => one !== remedy) && (
           <div class="presets" role="group" aria-label="Asset">

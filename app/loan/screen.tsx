@@ -41,9 +41,7 @@ function NodeLoans({ linked, ...feed }: Shown & { readonly linked: string }) {
       ) : (
         <section class="panel narrow">
           <AddressForm key={address} address={address} />
-          <p role="status">
-            {address !== "" && `The borrower ${fault}.`}
-          </p>
+          <p role="status">{address !== "" && `The borrower ${fault}.`}</p>
         </section>
       )}
     </>

@@ -73,7 +73,13 @@ export function Score({ market, state, now, player, retry, children }: MarketPro
       {ltv !== null && <StoppedLoans markets={state.markets} />}
       {/* A recording has no signatures. */}
       {player === null && score !== null && (
-        <Check chainId={state.chainId} marketId={market.id} score={score} market={market} onOutdated={retry} />
+        <Check
+          chainId={state.chainId}
+          marketId={market.id}
+          score={score}
+          market={market}
+          onOutdated={retry}
+        />
       )}
     </li>
   );

@@ -168,7 +168,8 @@ function Form({
               pool,
               lines: [...lines, ...added.lines],
               notes: [...notes, ...(added.notes ?? [])],
-              ...(title === "" && added.title !== undefined && { title: added.title, titledBy: added.lines[0] }),
+              ...(title === "" &&
+                added.title !== undefined && { title: added.title, titledBy: added.lines[0] }),
             });
           }}
         />
@@ -212,7 +213,13 @@ function Form({
               type="button"
               class="quiet"
               onClick={() => {
-                change({ ...EMPTY_FORM, notes: [], titledBy: undefined, governor: undefined, pool: undefined });
+                change({
+                  ...EMPTY_FORM,
+                  notes: [],
+                  titledBy: undefined,
+                  governor: undefined,
+                  pool: undefined,
+                });
               }}
             >
               Delete the draft

@@ -21,7 +21,7 @@ export function forgetDecided(config: NodeConfig, record: Deployment): object {
   const isMember = "member" in config;
 
   const pools = (record.pools ?? []).flatMap(({ pool, assets: recorded }) => {
-    const tokens = Object.keys(config.pools?.find((one) => one.pool === pool)?.assets ?? {});
+    const tokens = Object.keys(config.pools.find((one) => one.pool === pool)?.assets ?? {});
     const assets = tokens
       .filter((token) => isMember || isAmong(token, recorded))
       .map((token) => [token, isAmong(token, recorded) ? forget(ASSET_KEYS) : undefined] as const);
