@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { defineCommand } from "../../../committee/lib/command-line/command.ts";
 import { runCommand } from "../../command-line/run.ts";
 
-/** With type information the linter fills Node's default heap of 4 GB, and then spends much of its time collecting garbage. */
-const LARGER_HEAP = ["--max-old-space-size=6144", "--max-semi-space-size=64"];
+/** With type information the linter needs about 6 GB. Near its limit, it spends most of its time collecting garbage. */
+const LARGER_HEAP = ["--max-old-space-size=10240", "--max-semi-space-size=64"];
 
 const CHECKS: readonly (readonly [string, string, ...string[]])[] = [
   ["lint", "node", ...LARGER_HEAP, "node_modules/eslint/bin/eslint.js", "."],

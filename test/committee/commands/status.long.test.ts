@@ -210,7 +210,7 @@ describe("The commands that read the DAO's record", () => {
         update,
       };
 
-      await (update ? updateConfig(input) : configure(input as never));
+      await (update ? updateConfig(input as never) : configure(input));
     }
 
     it("updates to the DAO's part of a fresh node.json, without what the DAO has removed", async () => {
