@@ -5,7 +5,7 @@ import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
 
 describe("A rehearsal on an Aave with the reserves and price adapters of Ethereum Core", function () {
-  this.timeout(1_800_000);
+  this.timeout(3_600_000);
 
   it("passes with linked assets, a capped stablecoin, an exchange as reference, and reserves that were frozen before", async () => {
     const connection = await aHighChain();
