@@ -20,7 +20,7 @@ jobs:
           - npm run test:long -- $(cat scripts/tools/ci/scheduled-tests.txt)
           - npm run simulate:crash -- --seed $((150 * GITHUB_RUN_NUMBER)) --seeds 150
           - BREAKWATER_SEEDS=$((5 * GITHUB_RUN_NUMBER))-$((5 * GITHUB_RUN_NUMBER + 4)) WALK_STEPS=40 npm run app:test -- test/app/walk.page.ts
-          - npm run app:test -- test/app/member.page.ts test/app/august.page.ts
+          - npm run app:test -- test/app/member.page.ts test/app/august.page.ts test/app/dev.page.ts
           - npm run prove:invariants
           - npm run prove:coverage
           - npm run prove:symbolic -- --nightly
