@@ -11,6 +11,7 @@ import type { Findings, Outcome } from "./freezer.ts";
 import { Freezes } from "./freezes.ts";
 import { HoldBook } from "./holds/book.ts";
 import { Holder } from "./holds/holder.ts";
+import { PriceVerdicts } from "./holds/prices.ts";
 import type { Past } from "./holds/prices.ts";
 import { isAccepted } from "./own-rules/accepted.ts";
 import type { JudgedTrip } from "./own-rules/accepted.ts";
@@ -182,7 +183,7 @@ export class Actor {
 
   #hold(watcher: Watcher, findings: readonly Answered[], head: Block): void {
     const { config, contexts } = this.#deps;
-    const { alerts, turnMs, signal } = this.#parts;
+    const { alerts, turnMs, signal, store } = this.#parts;
     const { pool } = watcher.plan;
     const guardian = guardianOf(config);
     const roster = contexts.current?.roster;
@@ -196,14 +197,15 @@ export class Actor {
       book: this.#holdBook,
       outbox: alerts.outbox,
     };
-    const holder = this.#holders.get(pool) ?? new Holder({ ...this.#deps, ...own });
+    const holder =
+      this.#holders.get(pool) ?? new Holder({ ...this.#deps, ...own }, new PriceVerdicts(pool, store));
     this.#holders.set(pool, holder);
 
     const recall = (asset: Hex): Past => ({
       isAccepted: (finding) => this.#freezes.isAccepted(finding),
-      acceptedRatio: this.#freezes.readAcceptedRatio({ watcher, asset }),
+      acceptedRatio: this.#freezes.readAccepted({ watcher, asset }).ratio,
+      acceptedAt: this.#freezes.readAccepted({ watcher, asset }).at,
       isGapOpen: alerts.isGapOpen(pool, asset),
-      jump: this.#freezes.findOpenJump({ watcher, asset }),
     });
     holder.see({ watcher, findings, head, roster, recall });
   }

@@ -6,7 +6,7 @@ import type { Hex } from "../../lib/hex.ts";
 import type { Outcome } from "./freezer.ts";
 import { Outbox } from "../../alerts/outbox.ts";
 import type { Fields } from "../../alerts/receivers.ts";
-import { Incidents, isSameIncident, toEnded } from "./incidents.ts";
+import { Incidents, endFreezeIn, isSameIncident, toEnded } from "./incidents.ts";
 import type { Incident } from "./incidents.ts";
 import { OpenGaps } from "./open-gaps.ts";
 import { isGapRule } from "./rules.ts";
@@ -66,8 +66,8 @@ export class Alerts {
   readonly #gaps: OpenGaps;
   /** By pool and asset, the undone freezes that have been told. */
   readonly #undone = new Map<string, Pick<Episode, "alert" | "told">>();
-  /** Of the newest look. */
-  #now = 0;
+  /** By pool, the time of the newest look. */
+  readonly #lookedAt = new Map<Hex, number>();
 
   constructor(deps: AlertDeps) {
     this.#deps = deps;
@@ -91,7 +91,7 @@ export class Alerts {
     const unresolved = this.#gaps.listUnresolved(active.filter(({ isOfRawPrice }) => !isOfRawPrice));
     const undone = [...this.#undone.values()].map(({ alert }) => alert);
     const open = [...unresolved, ...active, ...undone];
-    const others = [...this.incidents.ended, ...this.incidents.listEarlier(this.#now)];
+    const others = [...this.incidents.ended, ...this.incidents.listEarlier(this.#lookedAt)];
 
     return [...others.filter((alert) => !open.some((one) => isSameIncident(one, alert))), ...open];
   }
@@ -123,7 +123,7 @@ export class Alerts {
     now: number,
     marketOf: (asset: Hex) => Hex | undefined,
   ): void {
-    this.#now = now;
+    this.#lookedAt.set(pool, now);
 
     for (const finding of findings) {
       const key = keyOf(finding);
@@ -159,17 +159,16 @@ export class Alerts {
     this.#save();
   }
 
+  /** No look will end an earlier run's incidents in other pools than these. The roster gets some minutes to name its pools. */
+  endUnwatched(pools: readonly Hex[], now: number): void {
+    if (now - Math.min(...this.#firstLooks.values()) > QUIET_SECONDS)
+      this.incidents.endEarlier((alert) => !pools.includes(alert.pool) && !isOfOwnRule(alert));
+  }
+
   /** The webhook has been told of its beginning already. */
   #resume(finding: Finding, now: number): Episode | undefined {
-    const { watcher, asset, rule, mode, trip } = finding;
-    const about = {
-      pool: watcher.plan.pool,
-      asset,
-      rule,
-      mode,
-      ...(trip.isOfRawPrice && { isOfRawPrice: true as const }),
-    };
-    const { alert, told } = this.incidents.resume(about, now) ?? {};
+    const { watcher, asset, rule } = finding;
+    const { alert, told } = this.incidents.resume({ pool: watcher.plan.pool, asset, rule }, now) ?? {};
     if (alert === undefined) return undefined;
 
     this.#deps.metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
@@ -178,13 +177,20 @@ export class Alerts {
       `The rule ${rule} still trips on ${alert.name}.`,
     );
 
-    return { alert, finding, lastAt: now, told: new Set(told) };
+    const episode = { alert, finding, lastAt: now, told: new Set(told) };
+    this.#active.set(keyOf(finding), episode);
+
+    return episode;
   }
 
   #save(): void {
     this.incidents.save("pools", [
       ...[...this.#active.values()].map(toIncident),
-      ...[...this.#undone.values()].map(({ alert, told }) => ({ alert, lastAt: this.#now, told: [...told] })),
+      ...[...this.#undone.values()].map(({ alert, told }) => ({
+        alert,
+        lastAt: this.#lookedAt.get(alert.pool) ?? alert.time,
+        told: [...told],
+      })),
     ]);
   }
 
@@ -227,6 +233,8 @@ export class Alerts {
     }
 
     if (kind === "lifted" || kind === "reorganised") {
+      for (const episode of this.#active.values())
+        episode.alert = endFreezeIn(episode.alert, { pool, asset }, outcome);
       this.incidents.endFreeze({ pool, asset }, outcome);
       this.#gaps.endFreeze({ pool, asset }, outcome);
     }

@@ -8,6 +8,7 @@ import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { openNotes } from "../../pool/store.ts";
 import type { NoteStore, Notes } from "../../pool/store.ts";
 import { areAlike, narrowed, NOTHING } from "./accepted.ts";
+import type { Accepted } from "./accepted.ts";
 import { readFreeze, readNamedGaps } from "./lifting.ts";
 import {
   addLook,
@@ -18,7 +19,7 @@ import {
   judgeEnd,
   needsOrder,
 } from "./freeze-note.ts";
-import type { End, Jump, Note, WatchedAsset } from "./freeze-note.ts";
+import type { End, Note, WatchedAsset } from "./freeze-note.ts";
 import type { Frozen, Outcome } from "./freezer.ts";
 import { listOrdered, listStanding } from "./ordered.ts";
 import type { Undone } from "./undone.ts";
@@ -102,16 +103,8 @@ export class Freezes {
     return !needsOrder(accepted, finding);
   }
 
-  readAcceptedRatio({ watcher, asset }: WatchedAsset): number {
-    return (this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE).accepted.ratio;
-  }
-
-  /** The jump of the pool's price for which the asset was frozen, unless the DAO has accepted it. */
-  findOpenJump({ watcher, asset }: WatchedAsset): Jump | undefined {
-    const { frozen, end, accepted } = this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE;
-    const jump = frozen?.jump ?? end?.jump;
-
-    return jump && jump.at > accepted.at && jump.isOfRawPrice !== true ? jump : undefined;
+  readAccepted({ watcher, asset }: WatchedAsset): Accepted {
+    return (this.#notes.all.get(keyOf(watcher, asset)) ?? NO_NOTE).accepted;
   }
 
   /** The freezes of a pool that were undone at the last `follow`. */

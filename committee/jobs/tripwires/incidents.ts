@@ -79,11 +79,13 @@ export class Incidents {
     return this.#ended;
   }
 
-  /** They count as open until their quiet time is over. An own rule's is over only once its source is read as calm. */
-  listEarlier(now: number): AlertState[] {
-    return this.#earlier.map((one) =>
-      isOfOwnRule(one.alert) || now - one.lastAt <= STILL_OPEN_SECONDS ? one.alert : toEnded(one),
-    );
+  /** They count as open until a look at their pool finds their quiet time over. An own rule's needs a calm reading. */
+  listEarlier(lookedAt: ReadonlyMap<Hex, number>): AlertState[] {
+    return this.#earlier.map((one) => {
+      const quietSeconds = (lookedAt.get(one.alert.pool) ?? 0) - one.lastAt;
+
+      return isOfOwnRule(one.alert) || quietSeconds <= STILL_OPEN_SECONDS ? one.alert : toEnded(one);
+    });
   }
 
   /** How many ended alerts are no longer kept. */
@@ -92,17 +94,12 @@ export class Incidents {
   }
 
   /** The incident of an earlier run that goes on with this trip. */
-  resume(
-    trip: Subject & Pick<AlertState, "rule" | "mode" | "isOfRawPrice">,
-    now: number,
-  ): Incident | undefined {
+  resume(trip: Subject & Pick<AlertState, "rule">, now: number): Incident | undefined {
     const found = this.#earlier.find(({ alert }) => isOfRule(alert, trip));
     if (found === undefined) return undefined;
 
     this.#earlier = this.#earlier.filter((one) => one !== found);
-    const { mode, isOfRawPrice } = found.alert;
-    const isAlike = mode === trip.mode && isOfRawPrice === trip.isOfRawPrice;
-    if (isAlike && now - found.lastAt <= LONGEST_PAUSE_SECONDS) return found;
+    if (now - found.lastAt <= LONGEST_PAUSE_SECONDS) return found;
 
     this.keep(toEnded(found));
     return undefined;

@@ -288,6 +288,7 @@ export class TripwireJob {
       head,
       async (trip) => (await this.#actor?.answerOwn(trip, head)) ?? null,
     );
+    this.#alerts.endUnwatched([...this.#posts.keys()], now);
     this.#alerts.see(pool, findings, now, (asset) => marketsOf(this.#markets(), pool, asset)[0]?.id);
     this.#alerts.followGaps(watcher, findings);
     this.#bounds.follow(pool, watcher.bounds, now);

@@ -132,6 +132,8 @@ function estimate({ source, paidIn, ratio, sides }: Quote, market: Market, answe
 
 /** A walk ends at this share of the exchange's price or the lending pool's, whichever is lower. */
 const FARTHEST = 0.5;
+/** A run can leave a pool's price far under its last liquidity, so a pool that seems empty is searched up to 512 times as high. */
+const FURTHER = Array.from({ length: 8 }, (_, step) => FARTHEST ** (step + 2));
 
 /** An exchange pool whose positions cannot be read has no known liquidity. Walks share requests, so one that fails is tried alone. */
 async function walkedIfSound(said: Said, quote: Quote, market: Market, at: PinnedReader): Promise<Said> {
@@ -157,5 +159,10 @@ async function walked(said: Said, { sides }: Quote, market: Market, at: PinnedRe
     after(sell, saleUsd / price, said.price / paidPrice, price / paidPrice),
     after(buy, saleUsd / paidPrice, paidPrice / said.price, paidPrice / price),
   ]);
-  return { ...said, low: bid * paidPrice, high: paidPrice / inverse };
+  if (bid > 0 || inverse > 0) return { ...said, low: bid * paidPrice, high: paidPrice / inverse };
+
+  const start = paidPrice / Math.max(said.price, price);
+  const inverses = await Promise.all(FURTHER.map((share) => buy(saleUsd / paidPrice, share * start, at)));
+
+  return { ...said, low: 0, high: paidPrice / Math.max(...inverses) };
 }

@@ -25,8 +25,7 @@ import type { HoldNews } from "./news.ts";
 import { ACTION, chooseValidUntil } from "./order.ts";
 import type { HoldOrder } from "./order.ts";
 import { OtherAdmins } from "./other-admins.ts";
-import { PriceVerdicts } from "./prices.ts";
-import type { Past, Verdict } from "./prices.ts";
+import type { Past, PriceVerdicts, Verdict } from "./prices.ts";
 import { HoldSender } from "./sender.ts";
 import type { ExpiredHold, SenderDeps } from "./sender.ts";
 import { chooseHold } from "./stake.ts";
@@ -81,7 +80,7 @@ const isWrong = (verdict: Verdict | undefined): boolean => verdict === "too high
 export class Holder {
   readonly #deps: HolderDeps;
   readonly #sender: HoldSender;
-  readonly #prices = new PriceVerdicts();
+  readonly #prices: PriceVerdicts;
   /** An adapter that the policies no longer name stays here until its holds have ended. */
   readonly #adapters = new Map<Hex, OtherAdmins>();
   readonly #job = new Job(() => this.#work().catch(this.#warn));
@@ -91,8 +90,9 @@ export class Holder {
   /** The assets whose errors asked for a hold at the last look. */
   #due: ReadonlySet<Hex> = new Set();
 
-  constructor(deps: HolderDeps) {
+  constructor(deps: HolderDeps, prices: PriceVerdicts) {
     this.#deps = deps;
+    this.#prices = prices;
     this.#sender = new HoldSender(deps);
   }
 

@@ -5,12 +5,15 @@
 // - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
 // - Right takes readings without an error.
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
+import { id } from "ethers";
 import type { Hex } from "../../../lib/hex.ts";
-import type { Jump } from "../freeze-note.ts";
-import type { Seen } from "../readings.ts";
+import { openNotes } from "../../../pool/store.ts";
+import type { NoteStore, Notes } from "../../../pool/store.ts";
 import { held, isGapRule, lasting, marketOf } from "../rules.ts";
-import type { Reading, Thresholds } from "../rules.ts";
+import type { Reading } from "../rules.ts";
 import type { Finding, Watcher } from "../watcher.ts";
+import { LEVEL_FACTOR, addCheck, followJump, isChecked, readSoundSeries } from "./jumps.ts";
+import type { PriceJump } from "./jumps.ts";
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
 
@@ -22,8 +25,8 @@ export interface Past {
   readonly acceptedRatio: number;
   /** Whether a gap has tripped, and no source as good has seen it close. */
   readonly isGapOpen: boolean;
-  /** A jump of the pool's price that the DAO has not accepted. Its rule trips for an hour only. */
-  readonly jump: Jump | undefined;
+  /** Unix seconds up to which the DAO has accepted what happened. */
+  readonly acceptedAt: number;
 }
 
 /** An error that was proven. Times are in unix seconds. */
@@ -43,8 +46,7 @@ const SAME_ERROR_SECONDS = 3_600;
 /** A hold buys time for a correction. An error that has outlasted this would only spend each week's budget. */
 const LONGEST_ERROR_SECONDS = 86_400;
 
-/** No crash of a major asset has come near this factor in a day, and a smaller error could not hide a collapse. */
-const STEADY_FACTOR = 5;
+const keyOf = (asset: Hex): Hex => id(asset) as Hex;
 
 const holdsIn = (readings: readonly Reading[], test: (reading: Reading) => boolean): boolean =>
   readings.length > 0 && readings.every(test);
@@ -57,71 +59,24 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
   return (reference - nearest) / Math.max(reference, nearest);
 }
 
-/**
- * W1: after a jump, only sources count that are proven not to have failed with the price. A feed is, if it is named and was
- * traced to other feeds. An exchange is, if the price at which it is converted has not collapsed or leapt too.
- */
-function keepSound(series: readonly Seen[], watcher: Watcher, asset: Hex): Seen[] {
-  const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
-  const isConvertedSoundly = (source: Hex): boolean => {
-    const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
-    const prices = paidIn ? watcher.seriesOf(paidIn, "price-jump").flatMap(({ price }) => price ?? []) : [];
-
-    return prices.length > 0 && Math.max(...prices) < STEADY_FACTOR * Math.min(...prices);
-  };
-  const sound = [
-    ...feeds.filter((source) => watcher.isTraced(asset) && !watcher.sharesFeed(asset, source)),
-    ...exchanges.filter(isConvertedSoundly),
-  ];
-
-  return series.map(({ others = [], ...reading }) => ({
-    ...reading,
-    others: others.filter(({ source }) => sound.includes(source)),
-  }));
-}
-
-/** A jump of the pool's price within the last day. The readings reach back no further, so they could not check an older one. */
-function findJump(
-  trips: readonly Finding[],
-  past: Past,
-  now: number,
-): Required<Omit<Jump, "isOfRawPrice">> | undefined {
-  const trip = trips.find(
-    ({ rule, trip: { market } }) => rule === "price-jump" && market === undefined,
-  )?.trip;
-  const {
-    at = NaN,
-    fromPrice,
-    hasFallen = false,
-  } = trip
-    ? { at: trip.evidence[0]?.at, fromPrice: trip.expected, hasFallen: trip.found < trip.expected }
-    : (past.jump ?? {});
-
-  return fromPrice === undefined || now - at > LONGEST_ERROR_SECONDS
-    ? undefined
-    : { at, fromPrice, hasFallen };
-}
-
-/** Whether a source has worked since then, while the pool's price was at about its present level. */
-function isCheckedSince(at: number, series: readonly Reading[], limits: Thresholds): boolean {
-  const { price = NaN } = series.at(-1) ?? {};
-  const isNear = ({ price: then = NaN }: Reading): boolean => Math.max(then / price, price / then) < 1.5;
-
-  return series.some((one) => one.at > at && isNear(one) && !Number.isNaN(marketOf(one, limits)));
-}
-
-/** Of one pool. */
+/** Of one pool. It stores what it needs to judge after a restart as it did before (W5). */
 export class PriceVerdicts {
-  readonly #proofs = new Map<Hex, Proof>();
+  readonly #proofs: Notes<Proof>;
+  readonly #jumps: Notes<PriceJump>;
+
+  constructor(pool: Hex, store: NoteStore) {
+    this.#proofs = openNotes(store, pool, "proven errors of prices");
+    this.#jumps = openNotes(store, pool, "jumps of prices");
+  }
 
   /** By the last proof of an error. NaN without one. */
   higherUsdOf(asset: Hex): number {
-    return this.#proofs.get(asset)?.higherUsd ?? NaN;
+    return this.#proofs.all.get(keyOf(asset))?.higherUsd ?? NaN;
   }
 
   /** Whether the asset's error has stood for so long that it gets no more holds. */
   isOld(asset: Hex): boolean {
-    const { since = 0, lastAt = 0 } = this.#proofs.get(asset) ?? {};
+    const { since = 0, lastAt = 0 } = this.#proofs.all.get(keyOf(asset)) ?? {};
 
     return lastAt - since > LONGEST_ERROR_SECONDS;
   }
@@ -139,24 +94,31 @@ export class PriceVerdicts {
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const recent = findJump(acting, past, at);
-    const series = recent ? keepSound(readings, watcher, asset) : readings;
+    const known = this.#jumps.all.get(keyOf(asset));
+    const recent = followJump(known, acting, { now: at, acceptedAt: past.acceptedAt });
+    const series = recent ? readSoundSeries(watcher, asset, recent) : readings;
     const last: Reading = series.at(-1) ?? { at };
-    const jump = recent && !isCheckedSince(recent.at, series, limits) ? recent : undefined;
+
+    const noted = recent && addCheck(recent, series, limits);
+    if (noted !== undefined && noted !== known) this.#jumps.put(new Map([[keyOf(asset), noted]]));
+    const jump = noted && !isChecked(noted, series, limits) ? noted : undefined;
 
     const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
     const errorOf = (one: Reading): number =>
       measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);
     const error = errorOf(last);
 
-    const stored = this.#proofs.get(asset);
+    const stored = this.#proofs.all.get(keyOf(asset));
     const earlier = stored && at - stored.lastAt <= SAME_ERROR_SECONDS ? stored : undefined;
     const isTooLow = leap === undefined && error > 0;
     const isSame = earlier?.isTooLow === isTooLow;
 
     // In a collapse, feed and market are far apart for a moment. Only the gap's own rules know what a lag explains.
-    const isKnown = jump ? jump.hasFallen === isTooLow : isSame || acting.some(({ rule }) => isGapRule(rule));
-    const needed = isKnown ? least : acting.length > 0 && !jump ? limits.wideGapBps / 100_00 : Infinity;
+    const isKnown = isSame || acting.some(({ rule }) => isGapRule(rule));
+    const byMarket = isKnown ? least : acting.length > 0 ? limits.wideGapBps / 100_00 : Infinity;
+    // A price that is back at its old level may follow the market again.
+    const byJump = jump?.hasFallen === isTooLow ? 1 - 1 / LEVEL_FACTOR : Infinity;
+    const needed = jump ? byJump : byMarket;
     const isWrong = holdsIn(held(series, limits), (one) => (isTooLow ? 1 : -1) * errorOf(one) >= needed);
 
     if (leap !== undefined || isWrong) {
@@ -165,7 +127,9 @@ export class PriceVerdicts {
       const since = goesOn ? earlier.since : at;
       const leastSize = goesOn ? Math.min(size, earlier.leastSize) : size;
       const higherUsd = Math.max(price, referenceOf(last) || 0);
-      this.#proofs.set(asset, { isTooLow, price, higherUsd, since, leastSize, lastAt: at });
+      this.#proofs.put(
+        new Map([[keyOf(asset), { isTooLow, price, higherUsd, since, leastSize, lastAt: at }]]),
+      );
 
       return isTooLow ? "too low" : "too high";
     }

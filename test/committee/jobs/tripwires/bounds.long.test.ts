@@ -12,6 +12,7 @@ import {
   tripOf,
 } from "../../../../committee/jobs/tripwires/evidence.ts";
 import { needsOrder } from "../../../../committee/jobs/tripwires/freeze-note.ts";
+import { NO_STORE } from "../../../../committee/pool/store.ts";
 import { PriceVerdicts } from "../../../../committee/jobs/tripwires/holds/prices.ts";
 import { assembleTripwires } from "../../../../committee/jobs/tripwires/job.ts";
 import { listDoubts } from "../../../../committee/jobs/tripwires/types.ts";
@@ -72,7 +73,7 @@ async function aBoundedPool() {
   };
 }
 
-const NO_PAST = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined };
+const NO_PAST = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, acceptedAt: 0 };
 
 describe("A pool that reads a price through a bound", function () {
   this.timeout(300_000);
@@ -150,10 +151,9 @@ describe("A pool that reads a price through a bound", function () {
 
       expect(tripped).to.have.members(["wstETH price-jump", "wstETH price-gap"]);
       expect(findings.map(({ mode }) => mode)).to.deep.equal(["act", "act"]);
-      expect(new PriceVerdicts().judge(watcher, world.asset, findings, NO_PAST)).to.be.oneOf([
-        "right",
-        "unknown",
-      ]);
+      expect(
+        new PriceVerdicts(watcher.plan.pool, NO_STORE).judge(watcher, world.asset, findings, NO_PAST),
+      ).to.be.oneOf(["right", "unknown"]);
 
       for (const finding of findings) {
         const evidence = evidenceIn(reasonOf(finding))!;
@@ -209,7 +209,9 @@ describe("A pool that reads a price through a bound", function () {
     const findings = watcher.findings();
 
     expect(reasonOf(findings.find(({ rule }) => rule === "price-gap")!)).not.to.contain("rawPrice");
-    expect(new PriceVerdicts().judge(watcher, world.asset, findings, NO_PAST)).to.equal("too high");
+    expect(
+      new PriceVerdicts(watcher.plan.pool, NO_STORE).judge(watcher, world.asset, findings, NO_PAST),
+    ).to.equal("too high");
   });
 
   it("doubts the pool's price only once that trips too", async () => {

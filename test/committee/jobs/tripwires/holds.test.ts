@@ -5,8 +5,9 @@ import { judgeRawPrice } from "../../../../committee/jobs/tripwires/raw-price.ts
 import { PRICE_RULES, RULES, THRESHOLDS } from "../../../../committee/jobs/tripwires/rules.ts";
 import type { Reading } from "../../../../committee/jobs/tripwires/rules.ts";
 import type { Finding, Watcher } from "../../../../committee/jobs/tripwires/watcher.ts";
+import { NO_STORE } from "../../../../committee/pool/store.ts";
 import { createDice } from "../../../simulator/dice.ts";
-import { ASSET } from "./aScriptedPool.ts";
+import { ASSET, POOL } from "./aScriptedPool.ts";
 
 const STAND_IN = "0x02";
 const DEPENDENT = "0x03";
@@ -31,9 +32,9 @@ function judge(
     isTraced = true,
     ...given
   }: Partial<Past & Pick<Finding, "mode"> & { isTraced: boolean }> = {},
-  verdicts = new PriceVerdicts(),
+  verdicts = new PriceVerdicts(POOL, NO_STORE),
 ): Verdict[] {
-  const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, jump: undefined, ...given };
+  const past = { isAccepted: () => false, acceptedRatio: 1, isGapOpen: false, acceptedAt: 0, ...given };
   const series: Reading[] = [];
   const watcher = {
     plan: {
@@ -101,8 +102,6 @@ describe("The verdict on a price, by which members sign holds", () => {
   });
 
   it("L6 holds a collapse for hours, whatever a dependent source says meanwhile", () => {
-    const jump = { at: 600, fromPrice: 100, hasFallen: true };
-
     for (const source of [STAND_IN, DEPENDENT, CONVERTED]) {
       const said = [5, 4.6, 5, 1, 5, 30, 5, 100, 5].map((market) => ({
         price: 5,
@@ -111,19 +110,18 @@ describe("The verdict on a price, by which members sign holds", () => {
         minutes: 20,
       }));
 
-      expect(new Set(judge([{ price: 100, market: 100, source }, ...said], { jump }).slice(1))).to.deep.equal(
+      expect(new Set(judge([{ price: 100, market: 100, source }, ...said]).slice(1))).to.deep.equal(
         new Set(["too low"]),
       );
     }
   });
 
   it("L6 judges a collapse alike with and without sources that may have failed with it", () => {
-    const jump = { at: 600, fromPrice: 100, hasFallen: true };
     const sources = [STAND_IN, DEPENDENT, CONVERTED];
 
     for (const market of [undefined, 5, 100]) {
       const fall = (echoes: NonNullable<Stretch["echoes"]>): Verdict | undefined =>
-        judge([calm, { price: 5, echoes, minutes: 90, ...(market && { market }) }], { jump }).at(-1);
+        judge([calm, { price: 5, echoes, minutes: 90, ...(market && { market }) }]).at(-1);
       const expected = market === 5 ? "right" : "too low";
 
       for (let count = 0; count <= sources.length; count++)
@@ -179,7 +177,7 @@ describe("The verdict on a price, by which members sign holds", () => {
 
   it("L6 calls an error old after a day, unless it has grown", () => {
     const isOldAfter = (...stretches: Stretch[]): boolean => {
-      const verdicts = new PriceVerdicts();
+      const verdicts = new PriceVerdicts(POOL, NO_STORE);
       judge([calm, { price: 109, market: 100, minutes: 1_400 }, ...stretches], {}, verdicts);
 
       return verdicts.isOld(ASSET);
@@ -194,7 +192,7 @@ describe("The verdict on a price, by which members sign holds", () => {
   });
 
   it("L6 takes an error that has shrunk and grown again for a new one", () => {
-    const verdicts = new PriceVerdicts();
+    const verdicts = new PriceVerdicts(POOL, NO_STORE);
     const wide = { price: 250, market: 100 };
     judge(
       [
@@ -211,8 +209,7 @@ describe("The verdict on a price, by which members sign holds", () => {
   });
 
   it("L6 holds a collapse only if the market clearly denies it, or no source has worked since", () => {
-    const judgeCollapse = (...after: Stretch[]) =>
-      judge([calm, ...after], { jump: { at: 660, fromPrice: 100, hasFallen: true } }).at(-1);
+    const judgeCollapse = (...after: Stretch[]) => judge([calm, ...after]).at(-1);
 
     expect([
       judgeCollapse({ price: 5, market: 4.6 }),
@@ -254,9 +251,8 @@ describe("The verdict on a price, by which members sign holds", () => {
   });
 
   it("L6 holds the leap of an asset without sources for longer than its rule trips, and only in its direction", () => {
-    const jump = { at: 660, fromPrice: 100 };
     const judgeAfter = (stretch: Stretch) =>
-      judge([{ price: 100 }, { price: 300, minutes: 120 }, stretch], { jump }).at(-1);
+      judge([{ price: 100 }, { price: 300, minutes: 120 }, stretch]).at(-1);
 
     expect([300, 101, 90].map((price) => judgeAfter({ price }))).to.deep.equal([
       "too high",

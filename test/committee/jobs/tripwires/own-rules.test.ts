@@ -355,9 +355,15 @@ describe("A rule of the DAO's own", () => {
     start().see(100n, trip);
 
     const { incidents, alerts, see } = start();
-    expect(incidents.listEarlier(9_000)[0]).to.include({ time: 100, isActive: true });
+    expect(incidents.listEarlier(new Map([[subject.pool, 9_000]]))[0]).to.include({
+      time: 100,
+      isActive: true,
+    });
     see(9_000n, trip);
-    expect([incidents.listEarlier(9_000), alerts.all.map(({ time }) => time)]).to.deep.equal([[], [100]]);
+    expect([
+      incidents.listEarlier(new Map([[subject.pool, 9_000]])),
+      alerts.all.map(({ time }) => time),
+    ]).to.deep.equal([[], [100]]);
 
     alerts.conclude(alerts.episodes[0]!, subject.pool, subject.asset, {
       kind: "frozen",

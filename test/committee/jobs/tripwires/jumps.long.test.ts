@@ -1,0 +1,167 @@
+// The verdict on a price with the real watcher, history, freeze notes and open gaps, in the modes that a draft gives.
+import { expect } from "chai";
+import { id } from "ethers";
+import { Alerts } from "../../../../committee/jobs/tripwires/alerts.ts";
+import { Freezes } from "../../../../committee/jobs/tripwires/freezes.ts";
+import { PriceVerdicts } from "../../../../committee/jobs/tripwires/holds/prices.ts";
+import type { Verdict } from "../../../../committee/jobs/tripwires/holds/prices.ts";
+import { listTripwires } from "../../../../committee/jobs/tripwires/modes.ts";
+import { planOf } from "../../../../committee/jobs/tripwires/plans.ts";
+import { tripwiresSchema } from "../../../../committee/jobs/tripwires/settings.ts";
+import { Watcher, pin } from "../../../../committee/jobs/tripwires/watcher.ts";
+import { systemClock } from "../../../../committee/lib/clock.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
+import { silentLogger } from "../../../../committee/lib/logger.ts";
+import { createMetrics } from "../../../../committee/lib/metrics.ts";
+import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
+import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { ASSET, DOLLAR, ETHER, GUARDIAN, POOL, ScriptedPool, steady, step } from "./aScriptedPool.ts";
+import type { Path, Position } from "./aScriptedPool.ts";
+
+const deep = (ratio: number): Position[] => [{ from: ratio / 2, to: ratio * 2, usd: 5e6 }];
+
+/** Looks as `TripwireJob` and `Actor` do. Gives the verdict on the asset by the minute. */
+async function run(pool: ScriptedPool, minutes: number, restartAt = NaN): Promise<Verdict[]> {
+  const store = openSqliteStore(":memory:");
+  const tripwires = tripwiresSchema.parse(listTripwires({ chainId: 1, secondPrices: pool.sources }));
+  const feeds = { markets: {}, staleAfterSeconds: 7_200, staleAfterSecondsOf: {}, sequencer: undefined };
+  const start = async () => ({
+    watcher: await Watcher.open(
+      planOf(POOL, { tripwires, pools: [], feeds }, () => []),
+      pool.head,
+      { ...pool.deps, store },
+    ),
+    freezes: new Freezes(GUARDIAN, pool.deps.rpc, store),
+    prices: new PriceVerdicts(POOL, store),
+    alerts: new Alerts({
+      config: aConfig({}),
+      log: silentLogger,
+      metrics: createMetrics("test"),
+      clock: systemClock,
+      store,
+      signal: pool.deps.signal,
+    }),
+  });
+  let node = await start();
+  let frozenAt = Infinity;
+  pool.isFrozen = (minute) => minute >= frozenAt;
+
+  const verdicts: Verdict[] = [];
+  for (pool.minute = 0; pool.minute < minutes; pool.minute++) {
+    if (pool.minute === restartAt) node = await start();
+    const { watcher, freezes, prices, alerts } = node;
+    const { head } = pool;
+    const watched = { watcher, asset: ASSET };
+    await watcher.advance(head);
+    await freezes.follow(watcher, GUARDIAN, head, pin(head, pool.deps));
+
+    const findings = watcher.findings();
+    alerts.see(POOL, findings, Number(head.timestamp), () => undefined);
+    alerts.followGaps(watcher, findings);
+    if (frozenAt === Infinity && findings.some(({ asset, mode }) => asset === ASSET && mode === "act")) {
+      frozenAt = pool.minute;
+      freezes.begin(watched, { marketId: id("market") as Hex, block: head });
+    }
+
+    verdicts.push(
+      prices.judge(watcher, ASSET, findings, {
+        isAccepted: (finding) => freezes.isAccepted(finding),
+        acceptedRatio: freezes.readAccepted(watched).ratio,
+        acceptedAt: freezes.readAccepted(watched).at,
+        isGapOpen: alerts.isGapOpen(POOL, ASSET),
+      }),
+    );
+  }
+
+  return verdicts;
+}
+
+const describeCourse = (verdicts: readonly Verdict[]): string =>
+  verdicts.flatMap((one, minute) => (one === verdicts[minute - 1] ? [] : `${minute}: ${one}`)).join(", ");
+
+/** The asset is wstETH. The feed of ether, on which its price rests, fails by a factor. No market moves. */
+function aStakedEther(factor: number, discount = 0): ScriptedPool {
+  const pool = new ScriptedPool();
+  pool.isStakedEther = true;
+  pool.prices[ASSET] = pool.prices[ETHER] = step(100, 100 * factor);
+  for (let i = 0; i < 2; i++) {
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, ETHER], steady(1 - discount), () => deep(1)));
+    pool.sources[ETHER]!.exchanges.push(pool.exchange([ETHER, DOLLAR], steady(100), () => deep(100)));
+  }
+
+  return pool;
+}
+
+/** The asset's price falls from 100 to 5, and its exchanges say what they like. */
+function aCollapse(
+  exchanges: number,
+  ratio: Path,
+  positionsAt: (minute: number) => Position[],
+): ScriptedPool {
+  const pool = new ScriptedPool();
+  pool.prices[ASSET] = step(100, 5);
+  for (let i = 0; i < exchanges; i++)
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], ratio, positionsAt));
+
+  return pool;
+}
+
+function expectThroughout(verdicts: readonly Verdict[], verdict: Verdict): void {
+  expect([...new Set(verdicts)], describeCourse(verdicts)).to.deep.equal([verdict]);
+}
+
+describe("A jump of a price, under the drafted modes", function () {
+  this.timeout(120_000);
+
+  for (const restartAt of [NaN, 70]) {
+    const when = Number.isNaN(restartAt) ? "on a running node" : "across a restart";
+
+    for (const factor of [0.001, 0.05, 0.09, 1.8, 3, 6])
+      it(`L6 stays wrong by the factor ${factor}, whatever exchanges on the failed feed say, ${when}`, async () => {
+        for (const discount of [0, 0.03])
+          for (const isEtherWatched of [true, false]) {
+            const pool = aStakedEther(factor, discount);
+            if (!isEtherWatched) pool.sources[ETHER]!.exchanges = [];
+
+            expectThroughout((await run(pool, 80, restartAt)).slice(1), factor > 1 ? "too high" : "too low");
+          }
+      });
+
+    for (const references of [1, 2])
+      it(`L6 stays a false collapse if ${references} of its references deny it, ${when}`, async () => {
+        const pool = aCollapse(references, steady(100), () => deep(100));
+
+        expectThroughout((await run(pool, 100, restartAt)).slice(1), "too low");
+      });
+
+    it(`L6 stays a real collapse after the exchanges that have confirmed it are emptied, ${when}`, async () => {
+      const market = step(100, 5);
+      const pool = aCollapse(2, market, (minute) => (minute < 10 ? deep(market(minute)) : []));
+
+      expect(await run(pool, 300, restartAt)).not.to.include("too low");
+    });
+  }
+
+  for (const leftAt of [94.8, 40, 5, 1e-30])
+    it(`L6 is a real collapse if a run has used up all bids, and left the exchanges' price at ${leftAt}`, async () => {
+      const pool = aCollapse(2, step(100, leftAt), () => [{ from: 95, to: 200, usd: 5e6 }]);
+
+      expect(await run(pool, 70)).not.to.include("too low");
+    });
+
+  it("L6 is held again on the next day, while the first freeze stands", async () => {
+    const pool = aStakedEther(0.05);
+    const isFailing = (minute: number): boolean => (minute >= 0 && minute < 20) || minute >= 1_700;
+    pool.sources[ETHER]!.exchanges = [];
+    pool.prices[ASSET] = pool.prices[ETHER] = (minute) => (isFailing(minute) ? 5 : 100);
+
+    expectThroughout((await run(pool, 1_790)).slice(1_701), "too low");
+  });
+
+  it("L6 proves no error in an ordinary fall after its correction", async () => {
+    const pool = aCollapse(0, steady(100), () => []);
+    pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : minute < 20 ? 5 : 85);
+
+    expect((await run(pool, 90)).slice(20)).not.to.include("too low");
+  });
+});
