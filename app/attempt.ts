@@ -2,12 +2,13 @@
 import { useEffect, useState } from "preact/hooks";
 import { WrongChain, bindToChain } from "./network.ts";
 import { recall, remember } from "./storage.ts";
-import { RECEIPT_MS, readEnd, sentenceOf } from "./transaction.ts";
+import { BallotError, RECEIPT_MS, readEnd, sentenceOf } from "./transaction.ts";
 import type { Sending, TransactionState } from "./transaction.ts";
 import { findWallet, readAccount } from "./wallets.ts";
 
-/** Set while a transaction may still be mined, so that a reload or another window knows of it: its chain's id, and its hash once that is known. */
+/** Set while a transaction may still be mined, so that a reload or another window knows of it: its window, its chain's id, and its hash once that is known. */
 const STORAGE_KEY = "breakwater.transaction";
+const WINDOW_ID = Math.random().toFixed(12);
 /** After so long a wallet's window waits unseen, or a device is not plugged in. */
 const SILENT_MS = 8_000;
 /** After so long a transaction may be waiting for people, or may have been dropped. */
@@ -52,6 +53,15 @@ function publish(next: Attempt | null): void {
   for (const listener of listeners) listener();
 }
 
+const isOpenElsewhere = (): boolean => recall(STORAGE_KEY)?.startsWith(WINDOW_ID) === false;
+
+/** Ends this window's attempt. Another window's stays on record, and is shown. */
+function release(): void {
+  running = null;
+  if (isOpenElsewhere()) publish(FOREIGN);
+  else remember(STORAGE_KEY, null);
+}
+
 addEventListener("storage", ({ key, newValue }) => {
   if (key === STORAGE_KEY && running === null) publish(newValue === null ? null : FOREIGN);
 });
@@ -59,7 +69,7 @@ addEventListener("storage", ({ key, newValue }) => {
 /** Watches the chain for a transaction from before this page was loaded. */
 async function resume(): Promise<void> {
   const stored = recall(STORAGE_KEY);
-  const [chainId, hash] = stored?.split(" ") ?? [];
+  const [, chainId, hash] = stored?.split(" ") ?? [];
   if (hash === undefined || running !== null) return;
 
   const wallet = findWallet();
@@ -79,10 +89,11 @@ export const isOpen = (one: Attempt | null): boolean => one !== null && one.phas
 
 /** Stops following the attempt, on its owner's word. */
 export function dismiss(): void {
-  running?.abort();
-  running = null;
-  if (isOpen(attempt)) remember(STORAGE_KEY, null);
+  if (running === null && isOpen(attempt)) remember(STORAGE_KEY, null);
   publish(null);
+
+  running?.abort();
+  release();
 }
 
 /** Does nothing while another attempt is open. */
@@ -110,7 +121,11 @@ export async function begin(
   const onState = (state: TransactionState, words = ""): void => {
     if (signal.aborted) return;
 
-    if (state === "asked" || state === "sent") remember(STORAGE_KEY, `${place.chainId} ${words}`.trim());
+    // Another window may have begun while this one waited for its wallet.
+    if (state === "asked" && isOpenElsewhere()) throw new BallotError(FOREIGN.text);
+    if ((state === "asked" || state === "sent") && !isOpenElsewhere())
+      remember(STORAGE_KEY, `${WINDOW_ID} ${place.chainId} ${words}`.trim());
+
     if (state === "asked") awaitWallet();
     if (state === "sent")
       wait(
@@ -141,10 +156,7 @@ export async function begin(
     say(sentenceOf(error), "over", { isOnWrongChain: error instanceof WrongChain });
   }
 
-  if (!signal.aborted) {
-    running = null;
-    remember(STORAGE_KEY, null);
-  }
+  if (!signal.aborted) release();
   // The action may have connected the wallet.
   readAccount();
 }

@@ -122,14 +122,16 @@ async function pay(payment: Payment, sending: Sending): Promise<void> {
   if ((await read(sending.wallet, tried)) === null)
     throw new BallotError("Aave would refuse this now, or your wallet could not ask it. Nothing was sent.");
 
-  // A keeper lowers the debt too, and any transfer lowers the balance, so both must have moved.
+  // A keeper moves the position too, and any transfer the balance. So it takes both to show a payment, and an untouched
+  // balance to show that there was none.
   const isDone = async (): Promise<boolean | null> => {
     const now = await readBalances(payment, sending).catch(() => null);
     if (now === null) return null;
+    if (now.balance === before.balance) return false;
 
     const hasMoved =
       remedy.kind === "repay" ? now.position < before.position : now.position > before.position + units / 2n;
-    return hasMoved && now.balance < before.balance;
+    return hasMoved && now.balance < before.balance ? true : null;
   };
 
   await transact(owner, { transaction, isDone, otherwise: "" }, sending);

@@ -23,7 +23,7 @@ export async function connectOwner({ owner }: Pick<Place, "owner">, sending: Sen
 
 interface Job {
   readonly transaction: Transaction;
-  /** Null where the chain could not be read. */
+  /** Null where the chain could not be read, or does not tell. */
   readonly isDone: () => Promise<boolean | null>;
   /** What holds if another transaction takes its place. */
   readonly otherwise: string;
