@@ -123,11 +123,12 @@ async function pay(payment: Payment, sending: Sending): Promise<void> {
     throw new BallotError("Aave would refuse this now, or your wallet could not ask it. Nothing was sent.");
 
   // A keeper moves the position too, and any transfer the balance. So it takes both to show a payment, and an untouched
-  // balance to show that there was none.
+  // balance or exact allowance to show that there was none.
   const isDone = async (): Promise<boolean | null> => {
     const now = await readBalances(payment, sending).catch(() => null);
     if (now === null) return null;
-    if (now.balance === before.balance) return false;
+    if (now.balance === before.balance || (before.allowance === units && now.allowance === units))
+      return false;
 
     const hasMoved =
       remedy.kind === "repay" ? now.position < before.position : now.position > before.position + units / 2n;

@@ -10,6 +10,7 @@ const address = (byte: string): string => `0x${byte.repeat(20)}`;
 const word = (value: bigint | number): string => `0x${value.toString(16).padStart(64, "0")}`;
 const [OWNER, POOL, WETH, A_WETH] = ["a1", "b2", "c3", "d4"].map(address) as [string, string, string, string];
 const ONE = 10n ** 18n;
+const BEFORE = { balance: 5n * ONE, allowance: ONE, collateral: 10n * ONE, nonce: 8 };
 
 async function pass(seconds: number): Promise<void> {
   for (let second = 0; second < seconds; second++) {
@@ -27,54 +28,60 @@ describe("A payment", () => {
     mock.timers.reset();
   });
 
-  for (const sold of [0n, 2n * ONE])
-    it(`does not deny a deposit that was sped up, after a keeper has sold ${sold / ONE} WETH`, async () => {
-      const chain = { balance: 5n * ONE, allowance: 0n, collateral: 10n * ONE, nonce: 7 };
-      const replies: Record<string, (first: { to: string; data: string }) => unknown> = {
-        eth_chainId: () => "0x1",
-        eth_requestAccounts: () => [OWNER],
-        eth_getTransactionCount: () => word(chain.nonce),
-        eth_getTransactionByHash: (hash) => ({ from: OWNER, nonce: hash }),
-        eth_getTransactionReceipt: (hash: unknown) => (hash === word(7) ? { status: "0x1" } : null),
-        eth_call: ({ to, data }) => {
-          if (to === POOL) return "0x";
-          if (data.startsWith(id("allowance(address,address)").slice(0, 10))) return word(chain.allowance);
-          return word(to === A_WETH ? chain.collateral : chain.balance);
-        },
-        eth_sendTransaction: ({ to }) => {
-          if (to === POOL) return word(8);
-          Object.assign(chain, { allowance: ONE, nonce: 8 });
-          return word(7);
-        },
-      };
-      const wallet: Provider = {
-        request: ({ method, params = [] }) => Promise.resolve(replies[method]!(params[0] as never)),
-      };
-      const remedy = { kind: "add", asset: WETH, aToken: A_WETH, name: "WETH", decimals: 18, allowance: "0" };
-      const stop = new AbortController();
-      let end = "still waiting";
-      void sendPayment(
-        { owner: OWNER, pool: POOL, remedy: remedy as never, units: ONE },
-        { wallet, chainId: 1, onState: () => undefined, signal: stop.signal },
-      )
-        .then(() => "done", sentenceOf)
-        .then((outcome) => (end = outcome));
+  /** Begins a deposit of 1 WETH, lets the chain change while it waits, and gives the page's last word. */
+  async function deposit(...changes: readonly Partial<typeof BEFORE>[]): Promise<string> {
+    const chain = { ...BEFORE };
+    const replies: Record<string, (first: { to: string; data: string }) => unknown> = {
+      eth_chainId: () => "0x1",
+      eth_requestAccounts: () => [OWNER],
+      eth_getTransactionCount: () => word(chain.nonce),
+      eth_getTransactionByHash: (hash) => ({ from: OWNER, nonce: hash }),
+      eth_getTransactionReceipt: () => null,
+      eth_call: ({ to, data }) => {
+        if (to === POOL) return "0x";
+        if (data.startsWith(id("allowance(address,address)").slice(0, 10))) return word(chain.allowance);
+        return word(to === A_WETH ? chain.collateral : chain.balance);
+      },
+      eth_sendTransaction: () => word(BEFORE.nonce),
+    };
+    const wallet: Provider = {
+      request: ({ method, params = [] }) => Promise.resolve(replies[method]!(params[0] as never)),
+    };
+    const remedy = { kind: "add", asset: WETH, aToken: A_WETH, name: "WETH", decimals: 18, allowance: "0" };
+    const stop = new AbortController();
 
-      await pass(20);
-      chain.collateral -= sold;
-      await pass(20);
-      // The owner speeds the deposit up, so it is mined under another hash.
-      Object.assign(chain, {
-        balance: 4n * ONE,
-        allowance: 0n,
-        collateral: chain.collateral + ONE,
-        nonce: 9,
-      });
-      await pass(20);
-      stop.abort();
+    let end = "still waiting";
+    void sendPayment(
+      { owner: OWNER, pool: POOL, remedy: remedy as never, units: ONE },
+      { wallet, chainId: 1, onState: () => undefined, signal: stop.signal },
+    )
+      .then(() => "done", sentenceOf)
+      .then((outcome) => (end = outcome));
 
-      expect(end).to.equal(sold === 0n ? "done" : "still waiting");
-    });
+    for (const change of [...changes, {}]) {
+      await pass(20);
+      Object.assign(chain, change);
+    }
+    stop.abort();
+
+    return end;
+  }
+
+  it("is never denied once it was sped up, even if a keeper has sold collateral meanwhile", async () => {
+    const spedUp = { balance: 4n * ONE, allowance: 0n, nonce: 9 };
+
+    expect(await deposit({ ...spedUp, collateral: 11n * ONE })).to.equal("done");
+    expect(await deposit({ collateral: 8n * ONE }, { ...spedUp, collateral: 9n * ONE })).to.equal(
+      "still waiting",
+    );
+  });
+
+  it("is known to be cancelled, also after a gift to the wallet", async () => {
+    for (const gift of [0n, 1n])
+      expect(await deposit({ balance: BEFORE.balance + gift, nonce: 9 })).to.equal(
+        "The transaction was cancelled or replaced in your wallet.",
+      );
+  });
 
   describe("in two windows", () => {
     const kept = new Map<string, string>();

@@ -127,7 +127,7 @@ export class Alerts {
 
     for (const finding of findings) {
       const key = keyOf(finding);
-      const running = this.#active.get(key) ?? this.#resume(finding, now);
+      const running = this.#active.get(key) ?? this.#resume(finding, now, marketOf(finding.asset));
       // A trip that was in doubt, and is no longer, is news.
       const isConfirmed = running?.alert.mode === "alert" && finding.mode === "act";
       const isOfOtherPrice = running?.alert.isOfRawPrice !== finding.trip.isOfRawPrice;
@@ -138,6 +138,8 @@ export class Alerts {
 
       const isNews = running === undefined || isConfirmed || isOfOtherPrice;
       const episode = isNews ? this.#begin(finding, now, marketOf(finding.asset)) : running;
+      if (episode.alert.mode === "alert" && !episode.alert.isFrozen && finding.answer?.kind === "frozen")
+        episode.alert = { ...episode.alert, isFrozen: true, outcome: finding.answer.sentence };
       episode.finding = finding;
       episode.lastAt = now;
       this.#active.set(key, episode);
@@ -166,10 +168,15 @@ export class Alerts {
   }
 
   /** The webhook has been told of its beginning already. */
-  #resume(finding: Finding, now: number): Episode | undefined {
+  #resume(finding: Finding, now: number, marketId: Hex | undefined): Episode | undefined {
     const { watcher, asset, rule } = finding;
-    const { alert, told } = this.incidents.resume({ pool: watcher.plan.pool, asset, rule }, now) ?? {};
-    if (alert === undefined) return undefined;
+    const { alert: stored, told } =
+      this.incidents.resume({ pool: watcher.plan.pool, asset, rule }, now) ?? {};
+    if (stored === undefined) return undefined;
+
+    // This run may order nothing where the last one did.
+    const outcome = stored.isFrozen ? stored.outcome : describeAlerting(finding, marketId);
+    const alert = finding.mode === "alert" ? { ...stored, mode: finding.mode, outcome } : stored;
 
     this.#deps.metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
     this.#deps.log.warn(
@@ -274,10 +281,6 @@ export class Alerts {
   #begin(finding: Answered, now: number, marketId: Hex | undefined): Episode {
     const { watcher, asset, name, rule, mode, trip } = finding;
     const { metrics } = this.#deps;
-    const byHand =
-      marketId === undefined
-        ? ""
-        : ` To freeze it: npx breakwater propose-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
     const acting = finding.answer?.sentence ?? "The members are asked to freeze it.";
     // A gap that nobody has seen close is still the same incident.
     const unresolved = this.#gaps
@@ -293,7 +296,7 @@ export class Alerts {
       time: unresolved?.time ?? now,
       isActive: true,
       sentence: unresolved?.sentence ?? sentenceOf(rule, name, trip) + describeBlindNeighbours(finding),
-      outcome: mode === "act" ? acting : `${describeDoubt(finding)}The rule only alerts.${byHand}`,
+      outcome: mode === "act" ? acting : describeAlerting(finding, marketId),
       isFrozen: finding.answer?.kind === "frozen",
       lift: watcher.survey.liftOf(asset),
       ...(trip.isOfRawPrice && { isOfRawPrice: true }),
@@ -334,6 +337,15 @@ const describeDoubt = ({ name, rivals, caution }: Finding): string =>
   rivals.length === 0
     ? `${caution ?? ""} `.trimStart()
     : `The sources cannot tell whether the price of ${name} is wrong, or that of ${rivals.join(" and ")}. `;
+
+function describeAlerting(finding: Finding, marketId: Hex | undefined): string {
+  const byHand =
+    marketId === undefined
+      ? ""
+      : ` To freeze it: npx breakwater propose-pause --config node.json --market ${marketId} --rung freeze --reason TEXT.`;
+
+  return `${describeDoubt(finding)}The rule only alerts.${byHand}`;
+}
 
 /** If the gap comes from a feed, the blind assets on that feed are mispriced too, and no rule will say so. */
 function listBlindNeighbours({ watcher, asset, rule, rivals }: Finding): readonly Watched[] {

@@ -164,5 +164,5 @@ async function walked(said: Said, { sides }: Quote, market: Market, at: PinnedRe
   const start = paidPrice / Math.max(said.price, price);
   const inverses = await Promise.all(FURTHER.map((share) => buy(saleUsd / paidPrice, share * start, at)));
 
-  return { ...said, low: 0, high: paidPrice / Math.max(...inverses) };
+  return { ...said, low: 0, high: Infinity, farAsk: paidPrice / Math.max(...inverses) };
 }

@@ -17,6 +17,8 @@ export interface Said {
   /** What an exchange pool still pays after a small sale, and asks after a small purchase: 0 and Infinity without liquidity. */
   readonly low: number;
   readonly high: number;
+  /** Of an exchange pool without liquidity near its price: what it asks farther up. */
+  readonly farAsk?: number;
   /** The asset that an exchange pool pays in. Its prices are converted at the lending pool's price of that asset. */
   readonly paidIn?: Hex;
   /** Seconds since a feed's report. */
@@ -60,6 +62,8 @@ export interface Judgement {
   readonly outvoted: readonly Counted[];
   /** Of each exchange, the asset whose price turns its ratio into dollars. */
   readonly paidIn: ReadonlyMap<Hex, Hex>;
+  /** Of the exchanges that were deep, and are empty now. These prices have no vote. */
+  readonly farAsks: ReadonlyMap<Hex, number>;
   /** Of each named source; null where it gives a price. */
   readonly flaws: ReadonlyMap<Hex, Flaw | null>;
   /** The named sources that rest on a feed which the pool's price rests on too. */
@@ -162,6 +166,11 @@ export function judgeSources(assets: ReadonlyMap<Hex, Asset>): ReadonlyMap<Hex, 
       counted: byLeader ?? [...named, ...standIns.map(roundedSource)],
       outvoted: countedOf(voices).filter(({ source }) => named.every((one) => one.source !== source)),
       paidIn: new Map(voices.flatMap(({ said }) => (said.paidIn ? [[said.source, said.paidIn]] : []))),
+      farAsks: new Map(
+        voices.flatMap(({ said: { source, farAsk }, flaw }) =>
+          flaw === "empty" && farAsk ? [[source, farAsk]] : [],
+        ),
+      ),
       flaws: new Map(voices.map((voice) => [voice.said.source, flawOf(voice)])),
       dependent: new Set(voices.filter(({ isIndependent }) => !isIndependent).map(({ said }) => said.source)),
       isBlind,

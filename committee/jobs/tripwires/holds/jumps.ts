@@ -1,10 +1,13 @@
 // A jump of the pool's price may be true or false, and its rule trips for an hour only. So a node remembers it for a day.
-// Meanwhile only sources count that cannot have failed with the price. Until one has worked, the price before the jump is the
-// reference.
+// - While the price is away from its old level, only sources count that can tell a true jump from a false one.
+// - Until one of them has worked, the old price is the reference.
+// - The way back is no jump, and a price that is back is judged like any other.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Seen } from "../readings.ts";
-import { marketOf } from "../rules.ts";
-import type { Reading, Thresholds } from "../rules.ts";
+import { highOf, lowOf, marketOf } from "../rules.ts";
+import type { Reading } from "../rules.ts";
+import { AGREEING } from "../sources.ts";
+import type { Counted } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
 
 /** Times are in unix seconds. */
@@ -18,6 +21,8 @@ export interface PriceJump {
   readonly isChecked?: true;
 }
 
+type Subject = Pick<Finding, "watcher" | "asset">;
+
 /** The readings reach back no further, so they could not check an older jump. */
 const LONGEST_JUMP_SECONDS = 86_400;
 
@@ -26,64 +31,91 @@ export const LEVEL_FACTOR = 1.5;
 
 const areLevel = (a = NaN, b = NaN): boolean => Math.max(a / b, b / a) < LEVEL_FACTOR;
 
-/** The jump that trips now. Otherwise the known one, unless it is old or the DAO has accepted it. */
-export function followJump(
-  known: PriceJump | undefined,
-  acting: readonly Finding[],
-  { now, acceptedAt }: Readonly<Record<"now" | "acceptedAt", number>>,
-): PriceJump | undefined {
-  const isOpen =
-    known !== undefined && known.trippedAt > acceptedAt && now - known.at <= LONGEST_JUMP_SECONDS;
-  const open = isOpen ? known : undefined;
+const isOfPrice = ({ rule, trip }: Finding): boolean => rule === "price-jump" && trip.market === undefined;
 
-  const trip = acting.find(({ rule, trip }) => rule === "price-jump" && trip.market === undefined)?.trip;
+export const isOpen = (jump: PriceJump, now: number, acceptedAt: number): boolean =>
+  jump.trippedAt > acceptedAt && now - jump.at <= LONGEST_JUMP_SECONDS;
+
+export const isWayBack = (finding: Finding, open: PriceJump | undefined): boolean =>
+  isOfPrice(finding) && areLevel(finding.trip.found, open?.fromPrice);
+
+/** The jump that trips now, or else the open one. */
+export function followJump(
+  open: PriceJump | undefined,
+  acting: readonly Finding[],
+  now: number,
+): PriceJump | undefined {
+  const trip = acting.find(isOfPrice)?.trip;
   if (trip === undefined) return open;
 
   const at = trip.evidence[0]?.at ?? now;
-  const hasFallen = trip.found < trip.expected;
-  const goesOn = open?.hasFallen === hasFallen && at < open.trippedAt;
+  const isWhereOpenLed = (price: number): boolean =>
+    open?.hasFallen === price < (open?.fromPrice ?? NaN) && !areLevel(price, open.fromPrice);
+  if (open !== undefined && at < open.trippedAt && isWhereOpenLed(trip.found)) return open;
 
-  return goesOn ? open : { at, fromPrice: trip.expected, hasFallen, trippedAt: now };
+  // A price that no source has checked is no reference.
+  const fromPrice = open && !open.isChecked && isWhereOpenLed(trip.expected) ? open.fromPrice : trip.expected;
+
+  return { at, fromPrice, hasFallen: trip.found < fromPrice, trippedAt: now };
 }
 
 /**
- * W1: the asset's readings with only those sources that are proven not to have failed with its price. A feed is, if it is
- * named and was traced to other feeds. An exchange is, if the price at which it is converted has not made half such a jump.
+ * W1: whether a source is proven not to have failed with the price at a reading. A feed is, if it is named and was traced to
+ * other feeds. An exchange is, if the price at which it is converted has not made half such a jump with it.
  */
-export function readSoundSeries(watcher: Watcher, asset: Hex, { hasFallen }: PriceJump): Seen[] {
-  const { feeds, exchanges } = watcher.plan.sourcesOf(asset);
+function isSound(source: Hex, when: number, jump: PriceJump, { watcher, asset }: Subject): boolean {
+  if (watcher.plan.sourcesOf(asset).feeds.includes(source))
+    return watcher.isTraced(asset) && !watcher.sharesFeed(asset, source);
+
+  const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
+  const paying = paidIn ? watcher.seriesOf(paidIn, "price-jump") : [];
+  const readPrice = (time: number): number =>
+    paying.findLast(({ at, price }) => at <= time && price !== undefined)?.price ?? NaN;
+  const move = readPrice(when) / readPrice(jump.at);
+
   const { collapseBps, priceJumpBps } = watcher.plan.limitsOf(asset);
-  const halfJump = Math.sqrt(hasFallen ? 1 / (1 - collapseBps / 100_00) : 1 + priceJumpBps / 100_00);
-
-  const isConvertedSoundly = (source: Hex): boolean => {
-    const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
-    const prices = paidIn ? watcher.seriesOf(paidIn, "price-jump").flatMap(({ price }) => price ?? []) : [];
-
-    return prices.length > 0 && Math.max(...prices) < halfJump * Math.min(...prices);
-  };
-  const sound = [
-    ...feeds.filter((source) => watcher.isTraced(asset) && !watcher.sharesFeed(asset, source)),
-    ...exchanges.filter(isConvertedSoundly),
-  ];
-
-  return watcher.seriesOf(asset, "price-gap").map(({ others = [], ...reading }) => ({
-    ...reading,
-    others: others.filter(({ source }) => sound.includes(source)),
-  }));
+  return jump.hasFallen ? move ** 2 > 1 - collapseBps / 100_00 : move ** 2 < 1 + priceJumpBps / 100_00;
 }
 
-/** Whether a sound source has worked since the jump, at its new price or at the present one. */
-export function isChecked(jump: PriceJump, sound: readonly Reading[], limits: Thresholds): boolean {
-  const { price } = sound.at(-1) ?? {};
-  const hasWorked = (one: Reading): boolean =>
-    one.at > jump.at && areLevel(one.price, price) && !Number.isNaN(marketOf(one, limits));
+const isWellBelow = (lower: number, higher: number): boolean => lower < higher * (1 - AGREEING);
 
-  return jump.isChecked ?? sound.some(hasWorked);
+/** W2: a bound that leaves room for the old price and the new one favours neither. */
+const fitsBoth = (bound: Counted, price: number, { fromPrice }: PriceJump): boolean =>
+  lowOf(bound) <= price &&
+  price <= highOf(bound) &&
+  isWellBelow(lowOf(bound), fromPrice) &&
+  isWellBelow(fromPrice, highOf(bound));
+
+/** The asset's readings. Those away from the old level keep only the sources that can check the jump. */
+export function readSoundSeries(jump: PriceJump, subject: Subject): Seen[] {
+  return subject.watcher.seriesOf(subject.asset, "price-gap").map((reading) => {
+    const { at, price = NaN, others = [] } = reading;
+    if (at <= jump.at || areLevel(price, jump.fromPrice)) return reading;
+
+    const canCheck = (one: Counted): boolean =>
+      !fitsBoth(one, price, jump) && isSound(one.source, at, jump, subject);
+
+    return { ...reading, others: others.filter(canCheck) };
+  });
 }
 
 /** Returns the same object where nothing needs storing. */
-export function addCheck(jump: PriceJump, sound: readonly Reading[], limits: Thresholds): PriceJump {
-  const isNew = !jump.isChecked && !areLevel(sound.at(-1)?.price, jump.fromPrice);
+export function addCheck(jump: PriceJump, sound: readonly Reading[], subject: Subject): PriceJump {
+  const { watcher, asset } = subject;
+  const { at = 0, price } = sound.at(-1) ?? {};
+  if (jump.isChecked || price === undefined || areLevel(price, jump.fromPrice)) return jump;
 
-  return isNew && isChecked(jump, sound, limits) ? { ...jump, isChecked: true } : jump;
+  const limits = watcher.plan.limitsOf(asset);
+  const hasWorked = (one: Reading): boolean =>
+    one.at > jump.at &&
+    areLevel(one.price, price) &&
+    !areLevel(one.price, jump.fromPrice) &&
+    !Number.isNaN(marketOf(one, limits));
+
+  // Sellers have taken all bids of such an exchange. Nobody does that at a price that is only wrong.
+  const showsRun = ([source, ask]: readonly [Hex, number]): boolean =>
+    jump.hasFallen && !isWellBelow(jump.fromPrice, ask) && isSound(source, at, jump, subject);
+  const farAsks = [...(watcher.judgementOf(asset)?.farAsks ?? [])];
+
+  return sound.some(hasWorked) || farAsks.some(showsRun) ? { ...jump, isChecked: true } : jump;
 }

@@ -12,7 +12,7 @@ import type { NoteStore, Notes } from "../../../pool/store.ts";
 import { held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Reading } from "../rules.ts";
 import type { Finding, Watcher } from "../watcher.ts";
-import { LEVEL_FACTOR, addCheck, followJump, isChecked, readSoundSeries } from "./jumps.ts";
+import { LEVEL_FACTOR, addCheck, followJump, isOpen, isWayBack, readSoundSeries } from "./jumps.ts";
 import type { PriceJump } from "./jumps.ts";
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
@@ -87,23 +87,25 @@ export class PriceVerdicts {
     const readings = watcher.seriesOf(asset, "price-gap");
     const { at = 0, price = NaN } = readings.at(-1) ?? {};
 
+    const known = this.#jumps.all.get(keyOf(asset));
+    const open = known && isOpen(known, at, past.acceptedAt) ? known : undefined;
+
     // A feed that a bound holds back proves nothing about the pool's price.
     const trips = findings
       .filter((one) => one.asset === asset && (isGapRule(one.rule) || one.rule === "price-jump"))
-      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one));
+      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one) && !isWayBack(one, open));
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const known = this.#jumps.all.get(keyOf(asset));
-    const recent = followJump(known, acting, { now: at, acceptedAt: past.acceptedAt });
-    const series = recent ? readSoundSeries(watcher, asset, recent) : readings;
+    const recent = followJump(open, acting, at);
+    const series = recent ? readSoundSeries(recent, { watcher, asset }) : readings;
     const last: Reading = series.at(-1) ?? { at };
 
-    const noted = recent && addCheck(recent, series, limits);
+    const noted = recent && addCheck(recent, series, { watcher, asset });
     if (noted !== undefined && noted !== known) this.#jumps.put(new Map([[keyOf(asset), noted]]));
-    const jump = noted && !isChecked(noted, series, limits) ? noted : undefined;
+    const jump = noted?.isChecked ? undefined : noted;
 
-    const referenceOf = (one: Reading): number => jump?.fromPrice ?? marketOf(one, limits);
+    const referenceOf = (one: Reading): number => marketOf(one, limits) || (jump?.fromPrice ?? NaN);
     const errorOf = (one: Reading): number =>
       measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);
     const error = errorOf(last);
@@ -118,7 +120,7 @@ export class PriceVerdicts {
     const byMarket = isKnown ? least : acting.length > 0 ? limits.wideGapBps / 100_00 : Infinity;
     // A price that is back at its old level may follow the market again.
     const byJump = jump?.hasFallen === isTooLow ? 1 - 1 / LEVEL_FACTOR : Infinity;
-    const needed = jump ? byJump : byMarket;
+    const needed = Number.isNaN(marketOf(last, limits)) ? byJump : byMarket;
     const isWrong = holdsIn(held(series, limits), (one) => (isTooLow ? 1 : -1) * errorOf(one) >= needed);
 
     if (leap !== undefined || isWrong) {

@@ -111,4 +111,29 @@ describe("An incident", function () {
 
     expect(areActive).to.deep.equal([true, true, false]);
   });
+
+  it("does not promise a freeze after a restart with the rule set to alert", async () => {
+    const node = await aNode();
+    await node.look(10, { mode: "act", answer: null });
+    node.restart();
+    await node.look(60, { mode: "alert", answer: null });
+
+    const open = node.alerts.all.filter(({ isActive }) => isActive);
+    expect(open.map(({ mode, outcome }) => [mode, outcome])).to.deep.equal([
+      ["alert", "The rule only alerts."],
+    ]);
+  });
+
+  it("does not say that the freeze is lifted once it stands again", async () => {
+    const node = await aNode();
+    await node.look(15, { mode: "alert", answer: FROZEN });
+    node.alerts.conclude(POOL, ASSET, { kind: "lifted", sentence: "The DAO has lifted the freeze." });
+    await node.look(1, { mode: "alert", answer: null });
+    node.alerts.conclude(POOL, ASSET, FROZEN);
+    await node.look(30, { mode: "alert", answer: FROZEN });
+
+    expect(
+      node.alerts.all.map(({ isActive, isFrozen, outcome }) => [isActive, isFrozen, /lifted/.test(outcome)]),
+    ).to.deep.equal([[true, true, false]]);
+  });
 });

@@ -164,4 +164,72 @@ describe("A jump of a price, under the drafted modes", function () {
 
     expect((await run(pool, 90)).slice(20)).not.to.include("too low");
   });
+
+  for (const references of [0, 2])
+    it(`L6 is over with its correction, also to a new high, with ${references} references`, async () => {
+      const pool = aCollapse(references, steady(100), () => deep(100));
+      pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : minute < 20 ? 5 : 100.5);
+
+      expectThroughout((await run(pool, 120, 90)).slice(21), "right");
+    });
+
+  for (const [price, market] of [
+    [72, 100],
+    [100, 70],
+    [100, 100],
+  ] as const)
+    it(`L6 changes no verdict after its correction, with a later price of ${price} and a market of ${market}`, async () => {
+      const judgeAfter = async (wrong: number): Promise<Verdict[]> => {
+        const pool = aStakedEther(1);
+        const ether = (minute: number): number => (minute >= 0 && minute < 20 ? wrong : 100);
+        const ratio = (minute: number): number => (minute < 100 ? 1 : market / 100);
+        pool.prices[ETHER] = ether;
+        pool.prices[ASSET] = (minute) => (minute < 100 ? ether(minute) : price);
+        pool.sources[ASSET]!.exchanges = [0, 1].map(() =>
+          pool.exchange([ASSET, ETHER], ratio, () => deep(1)),
+        );
+
+        return (await run(pool, 120)).slice(21);
+      };
+
+      const withoutJump = await judgeAfter(100);
+      expect(withoutJump.at(-1)).to.equal(
+        price === market ? "right" : price < market ? "too low" : "too high",
+      );
+      for (const wrong of [5, 300])
+        expect(await judgeAfter(wrong), `after ${wrong}`).to.deep.equal(withoutJump);
+    });
+
+  for (const [to, verdict] of [
+    [5, "too low"],
+    [300, "too high"],
+  ] as const)
+    for (const from of [150, 1_000])
+      it(`L6 to ${to} is ${to < from ? "not confirmed" : "denied"} by exchanges whose providers have left but for an order at ${from}`, async () => {
+        const pool = aCollapse(2, steady(100), (minute) => [
+          ...(minute < -10 ? deep(100) : []),
+          { from, to: 2 * from, usd: 5e4 },
+        ]);
+        pool.prices[ASSET] = step(100, to);
+
+        expectThroughout((await run(pool, 70)).slice(1), verdict);
+      });
+
+  it("L6 is a real leap if exchanges say so, also on a day on which ether has really moved by a quarter", async () => {
+    const pool = new ScriptedPool();
+    const ether = (minute: number): number => (minute < -600 ? 100 : 75);
+    const price = step(100, 190);
+    pool.prices[ETHER] = ether;
+    pool.prices[ASSET] = price;
+    const ratio = (minute: number): number => price(minute) / ether(minute);
+    for (let i = 0; i < 2; i++) {
+      pool.sources[ASSET]!.exchanges.push(
+        pool.exchange([ASSET, ETHER], ratio, (minute) => deep(ratio(minute))),
+      );
+      pool.sources[ETHER]!.exchanges.push(pool.exchange([ETHER, DOLLAR], ether, () => deep(100)));
+    }
+    const verdicts = await run(pool, 80);
+
+    expectThroughout(verdicts.slice(60), "right");
+  });
 });
