@@ -101,6 +101,8 @@ export interface PlannedContract {
   readonly address: string;
   /** Creation code, with its arguments. */
   readonly code: string;
+  /** Whether its address proves that this code has created it. One from a record may be that of other code. */
+  readonly isProvenByAddress?: boolean;
 }
 
 /** A subclass that is created in a contract's place. Its constructor takes one more argument. */
@@ -201,11 +203,10 @@ export class Plan {
       known !== undefined &&
       "address" in known &&
       (known.isPinned === true || known.constructorArguments === code.slice(artifact.bytecode.length));
-    const address = isKnown
-      ? known.address
-      : getCreate2Address(CREATE2_FACTORY, salt, keccak256(bytesOf(code)));
+    const derived = getCreate2Address(CREATE2_FACTORY, salt, keccak256(bytesOf(code)));
+    const address = isKnown ? known.address : derived;
     this.#addresses.set(id, address);
-    this.contracts.push({ id, artifact, address, code });
+    this.contracts.push({ id, artifact, address, code, isProvenByAddress: address === derived });
     const data = salt + code.slice(2);
     this.steps.push({
       kind: "creation",

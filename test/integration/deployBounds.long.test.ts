@@ -117,6 +117,15 @@ describe("npx breakwater deploy with bounds on prices", function () {
     expect(await trial.check()).to.match(GREEN);
   });
 
+  it("finds no difference while a bound acts, when its constructor would refuse", async () => {
+    const before = await networkHelpers.takeSnapshot();
+    await adapter.setRatio(parseEther("5"));
+
+    expect(await oracle.getAssetPrice(tokenOf("wstETH"))).to.be.below(await adapter.latestAnswer());
+    expect(await trial.check()).to.match(GREEN);
+    await before.restore();
+  });
+
   it("refuses a renewal that does not fit, because the old bound stands", async () => {
     const { bounds } = trial.read(FILE) as { bounds: Record<string, object> };
     const line = { start: 2, since: 0, growthBps: 0 };
