@@ -176,7 +176,8 @@ export class Alerts {
 
     // This run may order nothing where the last one did.
     const outcome = stored.isFrozen ? stored.outcome : describeAlerting(finding, marketId);
-    const alert = finding.mode === "alert" ? { ...stored, mode: finding.mode, outcome } : stored;
+    const isStillActing = finding.mode === "act" || (stored.isFrozen && finding.caution !== undefined);
+    const alert = isStillActing ? stored : { ...stored, mode: finding.mode, outcome };
 
     this.#deps.metrics.set("breakwater_tripwire_tripped", 1, labelsOf(alert));
     this.#deps.log.warn(

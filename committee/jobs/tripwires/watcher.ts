@@ -23,6 +23,7 @@ import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
 import { GAP_RULES, PRICE_RULES, RULE_NAMES, RULES } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import type { Mode } from "./settings.ts";
+import { listSoldOut } from "./sold-out.ts";
 import type { Judgement } from "./sources.ts";
 import { measureStride } from "./stride.ts";
 import { surveyPool } from "./survey.ts";
@@ -316,10 +317,11 @@ export class Watcher {
     if (!plan.isCautious) return null;
 
     const { counted = [], outvoted = [], flaws } = this.#judgements.get(asset) ?? {};
+    const soldOut = trip.expected < trip.found ? listSoldOut({ watcher: this, asset }) : [];
     return findCaution(rule, trip, {
       limits: plan.limitsOf(asset),
       references: countReferences(plan.sourcesOf(asset)),
-      working: [...counted, ...outvoted].filter(({ source }) => flaws?.has(source)),
+      working: [...counted, ...outvoted, ...soldOut].filter(({ source }) => flaws?.has(source)),
       isFreezeOfPool: this.#isFreezeOfPool,
     });
   }

@@ -1,121 +1,135 @@
-// A jump of the pool's price may be true or false, and its rule trips for an hour only. So a node remembers it for a day.
-// - While the price is away from its old level, only sources count that can tell a true jump from a false one.
-// - Until one of them has worked, the old price is the reference.
-// - The way back is no jump, and a price that is back is judged like any other.
+// A jump of the pool's price may be true or false, and its rule trips for an hour only. So the price before it stays the
+// trusted one until a sound source confirms the new level, or the DAO accepts it. Until then:
+// - While the price is away from the trusted level, only sound sources count, and without one that level is the reference.
+// - Further jumps change nothing. The way back is none, and a price that is back is judged like any other.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Seen } from "../readings.ts";
 import { highOf, lowOf, marketOf } from "../rules.ts";
 import type { Reading } from "../rules.ts";
-import { AGREEING } from "../sources.ts";
+import { findHighest, isWellBelow, listSoldOut } from "../sold-out.ts";
 import type { Counted } from "../sources.ts";
-import type { Finding, Watcher } from "../watcher.ts";
+import type { Finding } from "../watcher.ts";
 
 /** Times are in unix seconds. */
 export interface PriceJump {
-  /** Of the level from which it began. */
-  readonly at: number;
+  /** The trusted price, its time, and the price at which each exchange was converted then. */
   readonly fromPrice: number;
-  readonly hasFallen: boolean;
+  readonly at: number;
+  readonly paying: Readonly<Record<Hex, number>>;
   readonly trippedAt: number;
-  /** Set once a sound source has worked at the new price. The readings that showed this are soon thinned out. */
-  readonly isChecked?: true;
+  /** When the price was last away, to within an hour. */
+  readonly awayAt: number;
+  readonly isConfirmed?: true;
 }
 
 type Subject = Pick<Finding, "watcher" | "asset">;
 
-/** The readings reach back no further, so they could not check an older jump. */
-const LONGEST_JUMP_SECONDS = 86_400;
+/** The rule takes a return to a price of the last day for no jump, so a fault that comes again within it would be missed. */
+const REMEMBERED_SECONDS = 90_000;
+const HOUR = 3_600;
 
 /** Prices within this factor are at one level. */
 export const LEVEL_FACTOR = 1.5;
 
-const areLevel = (a = NaN, b = NaN): boolean => Math.max(a / b, b / a) < LEVEL_FACTOR;
+const distanceOf = (a: number, b: number): number => Math.max(a / b, b / a);
+export const isAway = (price: number, { fromPrice }: PriceJump): boolean =>
+  distanceOf(price, fromPrice) >= LEVEL_FACTOR;
 
 const isOfPrice = ({ rule, trip }: Finding): boolean => rule === "price-jump" && trip.market === undefined;
 
-export const isOpen = (jump: PriceJump, now: number, acceptedAt: number): boolean =>
-  jump.trippedAt > acceptedAt && now - jump.at <= LONGEST_JUMP_SECONDS;
+export const isRemembered = (jump: PriceJump, now: number, acceptedAt: number): boolean =>
+  jump.trippedAt > acceptedAt && now - jump.awayAt <= REMEMBERED_SECONDS;
 
-export const isWayBack = (finding: Finding, open: PriceJump | undefined): boolean =>
-  isOfPrice(finding) && areLevel(finding.trip.found, open?.fromPrice);
+export const isWayBack = (finding: Finding, jump: PriceJump | undefined): boolean =>
+  jump !== undefined && !jump.isConfirmed && isOfPrice(finding) && !isAway(finding.trip.found, jump);
 
-/** The jump that trips now, or else the open one. */
-export function followJump(
-  open: PriceJump | undefined,
-  acting: readonly Finding[],
-  now: number,
-): PriceJump | undefined {
-  const trip = acting.find(isOfPrice)?.trip;
-  if (trip === undefined) return open;
+/** The pool's price of the asset that an exchange pays in; NaN for another source. */
+function readPaying(source: Hex, time: number, { watcher, asset }: Subject): number {
+  const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
+  const series = paidIn ? watcher.seriesOf(paidIn, "price-jump") : [];
 
-  const at = trip.evidence[0]?.at ?? now;
-  const isWhereOpenLed = (price: number): boolean =>
-    open?.hasFallen === price < (open?.fromPrice ?? NaN) && !areLevel(price, open.fromPrice);
-  if (open !== undefined && at < open.trippedAt && isWhereOpenLed(trip.found)) return open;
-
-  // A price that no source has checked is no reference.
-  const fromPrice = open && !open.isChecked && isWhereOpenLed(trip.expected) ? open.fromPrice : trip.expected;
-
-  return { at, fromPrice, hasFallen: trip.found < fromPrice, trippedAt: now };
+  return series.findLast(({ at, price }) => at <= time && price !== undefined)?.price ?? NaN;
 }
 
 /**
- * W1: whether a source is proven not to have failed with the price at a reading. A feed is, if it is named and was traced to
- * other feeds. An exchange is, if the price at which it is converted has not made half such a jump with it.
+ * W1: whether a source is proven not to have failed with the price. A feed is, if it is named and was traced to other feeds.
+ * An exchange is, if the price at which it is converted has not made half such a jump with it.
  */
-function isSound(source: Hex, when: number, jump: PriceJump, { watcher, asset }: Subject): boolean {
+function isSound(source: Hex, { at, price = NaN }: Reading, jump: PriceJump, subject: Subject): boolean {
+  const { watcher, asset } = subject;
   if (watcher.plan.sourcesOf(asset).feeds.includes(source))
     return watcher.isTraced(asset) && !watcher.sharesFeed(asset, source);
 
-  const paidIn = watcher.judgementOf(asset)?.paidIn.get(source);
-  const paying = paidIn ? watcher.seriesOf(paidIn, "price-jump") : [];
-  const readPrice = (time: number): number =>
-    paying.findLast(({ at, price }) => at <= time && price !== undefined)?.price ?? NaN;
-  const move = readPrice(when) / readPrice(jump.at);
+  const move = readPaying(source, at, subject) / (jump.paying[source] ?? NaN);
 
-  const { collapseBps, priceJumpBps } = watcher.plan.limitsOf(asset);
-  return jump.hasFallen ? move ** 2 > 1 - collapseBps / 100_00 : move ** 2 < 1 + priceJumpBps / 100_00;
+  return distanceOf(move, 1) < distanceOf(move, price / jump.fromPrice);
 }
 
-const isWellBelow = (lower: number, higher: number): boolean => lower < higher * (1 - AGREEING);
-
-/** W2: a bound that leaves room for the old price and the new one favours neither. */
-const fitsBoth = (bound: Counted, price: number, { fromPrice }: PriceJump): boolean =>
-  lowOf(bound) <= price &&
-  price <= highOf(bound) &&
-  isWellBelow(lowOf(bound), fromPrice) &&
-  isWellBelow(fromPrice, highOf(bound));
-
-/** The asset's readings. Those away from the old level keep only the sources that can check the jump. */
+/** The asset's readings. Those away from the trusted level keep only the sources that can tell a true jump from a false one. */
 export function readSoundSeries(jump: PriceJump, subject: Subject): Seen[] {
+  const highest = Math.max(jump.fromPrice, findHighest(subject));
+
   return subject.watcher.seriesOf(subject.asset, "price-gap").map((reading) => {
     const { at, price = NaN, others = [] } = reading;
-    if (at <= jump.at || areLevel(price, jump.fromPrice)) return reading;
+    if (at <= jump.at || !isAway(price, jump)) return reading;
 
-    const canCheck = (one: Counted): boolean =>
-      !fitsBoth(one, price, jump) && isSound(one.source, at, jump, subject);
+    // W2: a bound that leaves room for the old price and the new one favours neither. A run may begin hours before a collapse.
+    const old = price < jump.fromPrice ? highest : jump.fromPrice;
+    const fitsBoth = (bound: Counted): boolean =>
+      lowOf(bound) <= price &&
+      price <= highOf(bound) &&
+      isWellBelow(lowOf(bound), old) &&
+      isWellBelow(old, highOf(bound));
 
-    return { ...reading, others: others.filter(canCheck) };
+    return {
+      ...reading,
+      others: others.filter((one) => !fitsBoth(one) && isSound(one.source, reading, jump, subject)),
+    };
   });
 }
 
-/** Returns the same object where nothing needs storing. */
-export function addCheck(jump: PriceJump, sound: readonly Reading[], subject: Subject): PriceJump {
-  const { watcher, asset } = subject;
-  const { at = 0, price } = sound.at(-1) ?? {};
-  if (jump.isChecked || price === undefined || areLevel(price, jump.fromPrice)) return jump;
+/** Whether sound sources have been nearer to the present price than to the trusted one, or show a run. */
+function isConfirmed(jump: PriceJump, last: Reading, subject: Subject): boolean {
+  const { price = NaN } = last;
+  const limits = subject.watcher.plan.limitsOf(subject.asset);
+  const confirms = (one: Reading): boolean => {
+    const market = marketOf(one, limits);
+    const isAtNewLevel = one.at > jump.at && distanceOf(one.price ?? NaN, price) < LEVEL_FACTOR;
 
-  const limits = watcher.plan.limitsOf(asset);
-  const hasWorked = (one: Reading): boolean =>
-    one.at > jump.at &&
-    areLevel(one.price, price) &&
-    !areLevel(one.price, jump.fromPrice) &&
-    !Number.isNaN(marketOf(one, limits));
+    return isAtNewLevel && distanceOf(market, price) < distanceOf(market, jump.fromPrice);
+  };
 
-  // Sellers have taken all bids of such an exchange. Nobody does that at a price that is only wrong.
-  const showsRun = ([source, ask]: readonly [Hex, number]): boolean =>
-    jump.hasFallen && !isWellBelow(jump.fromPrice, ask) && isSound(source, at, jump, subject);
-  const farAsks = [...(watcher.judgementOf(asset)?.farAsks ?? [])];
+  const sound = readSoundSeries(jump, subject).filter((one) => isAway(one.price ?? NaN, jump));
+  const isDenied = !Number.isNaN(marketOf(sound.at(-1) ?? last, limits));
+  const showsRun = listSoldOut(subject).some(({ source }) => isSound(source, last, jump, subject));
 
-  return sound.some(hasWorked) || farAsks.some(showsRun) ? { ...jump, isChecked: true } : jump;
+  return sound.some(confirms) || (price < jump.fromPrice && showsRun && !isDenied);
+}
+
+function addTrip(known: PriceJump | undefined, { trip }: Finding, now: number, subject: Subject): PriceJump {
+  const at = trip.evidence[0]?.at ?? now;
+  if (known !== undefined && at < known.trippedAt) return known;
+  if (known !== undefined && !known.isConfirmed) return { ...known, trippedAt: now };
+
+  const paying = subject.watcher.plan
+    .sourcesOf(subject.asset)
+    .exchanges.map((source) => [source, readPaying(source, at, subject)] as const)
+    .filter(([, price]) => price > 0);
+
+  return { fromPrice: trip.expected, at, paying: Object.fromEntries(paying), trippedAt: now, awayAt: now };
+}
+
+/** The jump after one more reading. Returns the same object where nothing needs storing. */
+export function followJump(
+  known: PriceJump | undefined,
+  acting: readonly Finding[],
+  last: Reading,
+  subject: Subject,
+): PriceJump | undefined {
+  const finding = acting.find(isOfPrice);
+  const jump = finding ? addTrip(known, finding, last.at, subject) : known;
+  if (jump === undefined || jump.isConfirmed || !isAway(last.price ?? NaN, jump)) return jump;
+
+  if (isConfirmed(jump, last, subject)) return { ...jump, isConfirmed: true };
+  return last.at - jump.awayAt < HOUR ? jump : { ...jump, awayAt: last.at };
 }

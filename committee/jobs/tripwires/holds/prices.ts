@@ -1,7 +1,7 @@
 // Whether a pool's price is proven wrong, proven right, or neither. Only the first renews a hold, and only the second ends one.
 //
 // Each reading has an error: how far the pool's price is from its reference, beyond the gap that the DAO has accepted. The
-// reference is the market. Only where no sound source has worked since a jump is it the price from which that jump began.
+// reference is the market. Only where no sound source works after an unconfirmed jump is it the price before that jump.
 // - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
 // - Right takes readings without an error.
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
@@ -12,7 +12,7 @@ import type { NoteStore, Notes } from "../../../pool/store.ts";
 import { held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Reading } from "../rules.ts";
 import type { Finding, Watcher } from "../watcher.ts";
-import { LEVEL_FACTOR, addCheck, followJump, isOpen, isWayBack, readSoundSeries } from "./jumps.ts";
+import { LEVEL_FACTOR, followJump, isAway, isRemembered, isWayBack, readSoundSeries } from "./jumps.ts";
 import type { PriceJump } from "./jumps.ts";
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
@@ -88,22 +88,23 @@ export class PriceVerdicts {
     const { at = 0, price = NaN } = readings.at(-1) ?? {};
 
     const known = this.#jumps.all.get(keyOf(asset));
-    const open = known && isOpen(known, at, past.acceptedAt) ? known : undefined;
+    const remembered = known && isRemembered(known, at, past.acceptedAt) ? known : undefined;
 
     // A feed that a bound holds back proves nothing about the pool's price.
     const trips = findings
       .filter((one) => one.asset === asset && (isGapRule(one.rule) || one.rule === "price-jump"))
-      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one) && !isWayBack(one, open));
+      .filter(
+        (one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one) && !isWayBack(one, remembered),
+      );
     const acting = trips.filter(({ mode }) => mode === "act");
     const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const recent = followJump(open, acting, at);
-    const series = recent ? readSoundSeries(recent, { watcher, asset }) : readings;
-    const last: Reading = series.at(-1) ?? { at };
-
-    const noted = recent && addCheck(recent, series, { watcher, asset });
+    const noted = followJump(remembered, acting, { at, price }, { watcher, asset });
     if (noted !== undefined && noted !== known) this.#jumps.put(new Map([[keyOf(asset), noted]]));
-    const jump = noted?.isChecked ? undefined : noted;
+
+    const jump = noted?.isConfirmed ? undefined : noted;
+    const series = jump ? readSoundSeries(jump, { watcher, asset }) : readings;
+    const last: Reading = series.at(-1) ?? { at };
 
     const referenceOf = (one: Reading): number => marketOf(one, limits) || (jump?.fromPrice ?? NaN);
     const errorOf = (one: Reading): number =>
@@ -119,8 +120,8 @@ export class PriceVerdicts {
     const isKnown = isSame || acting.some(({ rule }) => isGapRule(rule));
     const byMarket = isKnown ? least : acting.length > 0 ? limits.wideGapBps / 100_00 : Infinity;
     // A price that is back at its old level may follow the market again.
-    const byJump = jump?.hasFallen === isTooLow ? 1 - 1 / LEVEL_FACTOR : Infinity;
-    const needed = Number.isNaN(marketOf(last, limits)) ? byJump : byMarket;
+    const byJump = jump && isAway(price, jump) ? 1 - 1 / LEVEL_FACTOR : Infinity;
+    const needed = Number.isNaN(marketOf(last, limits)) ? byJump : Math.min(byJump, byMarket);
     const isWrong = holdsIn(held(series, limits), (one) => (isTooLow ? 1 : -1) * errorOf(one) >= needed);
 
     if (leap !== undefined || isWrong) {
@@ -141,6 +142,12 @@ export class PriceVerdicts {
     const window = isCorrected ? held(series, limits) : lasting(series, limits.lagSeconds, limits);
     const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
 
-    return !isDoubted && holdsIn(window, (one) => Math.abs(errorOf(one)) < least) ? "right" : "unknown";
+    // The old price may have been wrong too. It proves one right only for an asset that no source has judged since.
+    const hasMarket = (one: Reading): boolean => !Number.isNaN(marketOf(one, limits));
+    const needsMarket = series.some((one) => one.at >= (jump?.at ?? 0) && hasMarket(one));
+    const isRight = (one: Reading): boolean =>
+      Math.abs(errorOf(one)) < least && (hasMarket(one) || !needsMarket);
+
+    return !isDoubted && holdsIn(window, isRight) ? "right" : "unknown";
   }
 }

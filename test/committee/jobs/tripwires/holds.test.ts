@@ -208,7 +208,7 @@ describe("The verdict on a price, by which members sign holds", () => {
     expect(verdicts.isOld(ASSET)).to.equal(false);
   });
 
-  it("L6 holds a collapse only if the market clearly denies it, or no source has worked since", () => {
+  it("L6 holds a collapse unless a source has confirmed it", () => {
     const judgeCollapse = (...after: Stretch[]) => judge([calm, ...after]).at(-1);
 
     expect([
@@ -250,7 +250,7 @@ describe("The verdict on a price, by which members sign holds", () => {
     }
   });
 
-  it("L6 holds the leap of an asset without sources for longer than its rule trips, and only in its direction", () => {
+  it("L6 holds the leap of an asset without sources for longer than its rule trips, and not once it is back", () => {
     const judgeAfter = (stretch: Stretch) =>
       judge([{ price: 100 }, { price: 300, minutes: 120 }, stretch]).at(-1);
 

@@ -136,4 +136,23 @@ describe("An incident", function () {
       node.alerts.all.map(({ isActive, isFrozen, outcome }) => [isActive, isFrozen, /lifted/.test(outcome)]),
     ).to.deep.equal([[true, true, false]]);
   });
+
+  for (const isRestarted of [false, true])
+    it(`stays one incident when a reference fails and returns, ${isRestarted ? "with" : "without"} a restart`, async () => {
+      const node = await aNode();
+      await node.look(10, { mode: "act", answer: null });
+      node.alerts.conclude(POOL, ASSET, FROZEN);
+      const before = node.alerts.all.map(({ block, time }) => [block, time]);
+      const cautious = {
+        mode: "alert",
+        caution: "Fewer than two reference prices bear the gap out.",
+        answer: FROZEN,
+      } as const;
+      await node.look(5, cautious);
+      if (isRestarted) node.restart();
+      await node.look(2, cautious);
+      await node.look(2, { mode: "act", answer: FROZEN });
+
+      expect(node.alerts.all.map(({ block, time }) => [block, time])).to.deep.equal(before);
+    });
 });

@@ -15,6 +15,7 @@ import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { createMetrics } from "../../../../committee/lib/metrics.ts";
 import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
 import { aConfig } from "../../../fixtures/committee/aConfig.ts";
+import { createDice } from "../../../simulator/dice.ts";
 import { ASSET, DOLLAR, ETHER, GUARDIAN, POOL, ScriptedPool, steady, step } from "./aScriptedPool.ts";
 import type { Path, Position } from "./aScriptedPool.ts";
 
@@ -231,5 +232,65 @@ describe("A jump of a price, under the drafted modes", function () {
     const verdicts = await run(pool, 80);
 
     expectThroughout(verdicts.slice(60), "right");
+  });
+
+  for (let seed = 1; seed <= 24; seed++)
+    it(`L6 is judged by the true price on any path of a failed feed, with any sources and a restart (seed ${seed})`, async () => {
+      const dice = createDice(seed);
+      const levels = [
+        dice.pick([0.3, 5, 300, 600]),
+        ...[1, 2, 3].map(() => dice.pick([0.3, 5, 100, 100.5, 300, 600])),
+      ];
+      const minutes = dice.pick([10, 35, 70]);
+      const path: Path = (minute) => (minute < 0 ? 100 : levels[Math.floor(minute / minutes)]!);
+
+      const references = seed % 4;
+      const pool = references === 3 ? aStakedEther(1) : aCollapse(references, steady(100), () => deep(100));
+      pool.prices[ASSET] = path;
+      if (pool.isStakedEther) pool.prices[ETHER] = path;
+      const verdicts = await run(pool, 4 * minutes, dice.pick([1, 2, 3]) * minutes + 5);
+
+      for (const [place, level] of levels.entries()) {
+        const expected = level < 100 ? "too low" : level > 101 ? "too high" : "right";
+
+        expect(
+          verdicts[(place + 1) * minutes - 1],
+          `${levels.join(" ")}: ${describeCourse(verdicts)}`,
+        ).to.equal(expected);
+      }
+    });
+
+  for (const leftAt of [99.4, 1e-30])
+    it(`L6 is a real collapse if its run began as a depeg, and left the exchanges' price at ${leftAt}`, async () => {
+      const pool = aCollapse(2, step(100, leftAt), () => [{ from: 99.5, to: 100.5, usd: 5e7 }]);
+      pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : minute < 70 ? 80 : 5);
+
+      expect(await run(pool, 90)).not.to.include("too low");
+    });
+
+  it("L6 is too high if it stops short of the market, where one exchange is sold out and the other trades", async () => {
+    const market = step(100, 4);
+    const pool = aCollapse(1, step(100, 1e-30), () => [{ from: 95, to: 200, usd: 5e6 }]);
+    pool.sources[ASSET]!.exchanges.push(
+      pool.exchange([ASSET, DOLLAR], market, (minute) => [{ ...deep(market(minute))[0]!, usd: 5e7 }]),
+    );
+    pool.prices[ASSET] = step(100, 40);
+
+    expectThroughout((await run(pool, 20)).slice(1), "too high");
+  });
+
+  it("L6 back to the old level is too high after a real collapse", async () => {
+    const market = step(100, 5);
+    const pool = aCollapse(1, market, (minute) => deep(market(minute)));
+    pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : minute < 30 ? 5 : 120);
+
+    expectThroughout((await run(pool, 60)).slice(31), "too high");
+  });
+
+  it("L6 is over with its correction after more than a day", async () => {
+    const pool = aStakedEther(1);
+    pool.prices[ASSET] = pool.prices[ETHER] = (minute) => (minute >= 0 && minute < 1_560 ? 5 : 100);
+
+    expectThroughout((await run(pool, 1_570)).slice(1_561), "right");
   });
 });
