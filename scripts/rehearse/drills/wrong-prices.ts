@@ -197,7 +197,7 @@ async function runFault(system: System, fault: Fault): Promise<Findings> {
         ? []
         : [`These assets were frozen already, and were not tried: ${listed(frozen, Infinity)}.`]),
       "Only assets that have a guardian's policy, and whose price the fork can move, are tried, and of a price that rests on several feeds only one. A rate to the coin that the models read cannot be stuck. Assets with one feed go wrong together, and on the fork each of their orders takes a block.",
-      "On the fork every rule orders a freeze. On a real chain each member chooses that in node.json, and a rule only alerts by default. A feed stands in for an asset's exchanges, and no reference price lags, so the blocks are a best case.",
+      "On the fork every rule orders a freeze. On a real chain the parameters set each rule's mode, and by default the rules on gaps only alert for an asset with fewer than two reference prices. A feed stands in for an asset's exchanges, and no reference price lags, so the blocks are a best case.",
       "The collateral was supplied before the price went wrong, and borrows outside e-modes. It is not measured where a supply cap is full, where the fork cannot make the token, or where the pool refused a small loan against it.",
       ...(lender !== null && "note" in lender ? [lender.note] : []),
     ],

@@ -114,13 +114,13 @@ describe("A rehearsal fails", function () {
     expect(await readRefusal(rehearsal)).to.contain("is shorter than two reporting rounds");
   });
 
-  it("if nodes take the lifting of one freeze for the lifting of all", async () => {
+  it("if nodes do not notice that the lifting of one freeze has undone another", async () => {
     const { chain, options } = await aCompoundV2();
 
     const { failures } = await rehearseOn(chain, options, ["tripled-price"], {
       file: "committee/jobs/tripwires/lifting.ts",
-      right: "await survey.isOwnSwitchSet?.(asset, at)",
-      wrong: "false",
+      right: '? "undone"',
+      wrong: '? "standing"',
     });
 
     expect(failures.join()).to.contain("The freeze of WETH was not restored");
