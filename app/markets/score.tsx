@@ -11,8 +11,8 @@ import { formatChance } from "./words.ts";
 const STOPPED: Readonly<Record<NonNullable<MarketState["rung"]>, string | null>> = {
   none: null,
   "borrowing-off": "New loans of it are stopped. Adding collateral, repaying and withdrawing go on.",
-  "ltv-zero": "New loans against it are stopped. Repaying and liquidations go on.",
-  frozen: "It is frozen: no new loans. Repaying and liquidations go on.",
+  "ltv-zero": "New loans against it are stopped. That alone stops no repayment or liquidation.",
+  frozen: "It is frozen: no new loans. That alone stops no repayment or liquidation.",
   paused:
     "It is paused. On most protocols, nobody can then repay or withdraw; on Compound v2, both go on, and on Venus, repaying does.",
 };

@@ -7,7 +7,7 @@ export const AAVE_WORDS: ProtocolWords = {
     "ltv-zero":
       "You can repay and add collateral, but not borrow against that asset. While you owe something, you must withdraw it before any other collateral, unless your eMode still lends against it.",
     frozen:
-      "You can repay, withdraw what the loan does not need, and add other collateral. You cannot add or borrow that asset, and must withdraw it before other collateral. Liquidations go on.",
+      "You can repay, withdraw what the loan does not need, and add other collateral. You cannot add or borrow that asset, and must withdraw it before other collateral. Liquidations go on. While a price is wrong, a hold can stop those, withdrawals and repayments for some hours.",
     paused: "You cannot repay, add or withdraw that asset, and it is not liquidated. Interest goes on.",
   },
 };

@@ -23,7 +23,7 @@ export const comet: Protocol = {
     title: "Compound v3 market",
     stops: {
       frozen:
-        "You can repay and add other collateral. You cannot withdraw or borrow anything. Liquidations go on.",
+        "You can repay and add other collateral. You cannot withdraw or borrow anything. Liquidations go on, unless a hold on a wrong price stops them.",
       paused: "You cannot repay or add collateral. Interest goes on.",
     },
     orders: {

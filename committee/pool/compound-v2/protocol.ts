@@ -75,7 +75,7 @@ export const venus: Protocol = {
     title: "Venus pool",
     stops: {
       frozen:
-        "You can repay, and withdraw what the loan would not need without that asset. You cannot add or borrow that asset. Liquidations go on.",
+        "You can repay, and withdraw what the loan would not need without that asset. You cannot add or borrow that asset. Liquidations go on. While a price is wrong, a hold can stop those and withdrawals for some hours.",
       paused:
         "You can repay, but not withdraw. That collateral cannot be liquidated until the pause ends. Interest goes on.",
     },
