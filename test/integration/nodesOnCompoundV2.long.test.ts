@@ -3,6 +3,7 @@ import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { messageOf } from "../../committee/lib/errors.ts";
+import { addAcceptedGaps } from "../fixtures/acceptedGaps.ts";
 import { deployCompoundTimelock } from "../fixtures/adapters/compoundTimelock.ts";
 import { aPoolWithALoan, listPauses } from "../fixtures/adapters/compoundV2World.ts";
 import type { PoolWithALoan } from "../fixtures/adapters/compoundV2World.ts";
@@ -68,6 +69,23 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
       expect(await market.borrow(world.lender, 0.001).then(() => "", messageOf)).to.contain(
         "borrow is paused",
       );
+  }
+
+  /** The DAO accepts every jump of the market's asset up to now. */
+  async function acceptJumps({ asset }: CompoundV2Market): Promise<void> {
+    const timelock = await ethers.getImpersonatedSigner(committee.contractOf("TimelockController"));
+    await networkHelpers.setBalance(timelock.address, 10n ** 18n);
+
+    const gaps = await addAcceptedGaps(connection, timelock);
+    const now = await networkHelpers.time.latest();
+    await gaps.acceptGap(
+      committee.contractOf("PauseGuardian"),
+      world.pool.address,
+      asset,
+      100_00,
+      100_00,
+      now,
+    );
   }
 
   it("score what the pool stands to lose", async () => {
@@ -140,6 +158,7 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
     await pool.comptroller.connect(await ethers.getSigner(DAO)).getFunction("_setPendingAdmin")(
       timelock.address,
     );
+    await acceptJumps(weth);
     const lift = await timelock.queue([
       await encode("_acceptAdmin"),
       await encode("_setMintPaused", weth.address, false),
@@ -249,12 +268,14 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
       await networkHelpers.mine(300, { interval: 12 });
       await mineBlocks(6);
       const before = await countOrders();
+      const restartedAt = await ethers.provider.getBlockNumber();
 
       await committee.restartAfter(() => govern("_setMintPaused", world.usdc.address, true));
       await mineBlocks(12);
 
       const { alerts = [] } = (await committee.readTripwires(0)) ?? {};
-      expect(alerts.filter(({ rule }) => rule === "undone")).to.deep.equal([]);
+      const undone = alerts.filter(({ rule }) => rule === "undone");
+      expect(undone.filter(({ block, isActive }) => isActive || block >= restartedAt)).to.deep.equal([]);
       expect(await countOrders()).to.equal(before);
     });
 

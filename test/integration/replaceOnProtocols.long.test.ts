@@ -143,6 +143,8 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
 
   it("on Venus, where the trailing caps follow the steward", async () => {
     ({ example } = await anExampleOnVenus(connection));
+    // Release 0.9.0 has no holds, and so another adapter.
+    example.edit((file) => Reflect.deleteProperty(file, "holds"));
 
     const { replaced, titles, formerPauser } = await replace("VenusPauseAdapter", "CollateralSteward");
     expect(replaced).to.include.members(["TrailingCaps", "VenusCapAdapter"]);
