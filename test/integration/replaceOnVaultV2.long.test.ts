@@ -45,11 +45,12 @@ describe("A deployment of 0.9.0 on a Vault V2", function () {
     expect(mended.match(/^FAULT \w+/gm)).to.deep.equal(["FAULT ShadowLedger"]);
 
     const adapter = await ethers.getContractAt(
-      "IPauseAdapter",
+      "MorphoVaultV2Adapter",
       readAddress(REPLACED[0]),
       await actAs("PauseGuardian"),
     );
     await adapter.raise(world.address, world.steth.token, RUNG.freeze);
+    await adapter.withdrawIdle(world.address, world.steth.token);
     expect(await world.usdc.balanceOf(world.address)).to.equal(100_000n * USDC);
 
     const { address, empty } = await addUnreadRoute(connection, world, "burns all gas");
