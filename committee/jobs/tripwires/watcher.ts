@@ -317,7 +317,10 @@ export class Watcher {
     if (!plan.isCautious) return null;
 
     const { counted = [], outvoted = [], flaws } = this.#judgements.get(asset) ?? {};
-    const soldOut = trip.expected < trip.found ? listSoldOut({ watcher: this, asset }) : [];
+    const soldOut =
+      trip.expected < trip.found
+        ? listSoldOut(this.judgementOf(asset), this.seriesOf(asset, "price-gap"))
+        : [];
     return findCaution(rule, trip, {
       limits: plan.limitsOf(asset),
       references: countReferences(plan.sourcesOf(asset)),

@@ -67,9 +67,10 @@ function isSound(source: Hex, { at, price = NaN }: Reading, jump: PriceJump, sub
 
 /** The asset's readings. Those away from the trusted level keep only the sources that can tell a true jump from a false one. */
 export function readSoundSeries(jump: PriceJump, subject: Subject): Seen[] {
-  const highest = Math.max(jump.fromPrice, findHighest(subject));
+  const readings = subject.watcher.seriesOf(subject.asset, "price-gap");
+  const highest = Math.max(jump.fromPrice, findHighest(readings));
 
-  return subject.watcher.seriesOf(subject.asset, "price-gap").map((reading) => {
+  return readings.map((reading) => {
     const { at, price = NaN, others = [] } = reading;
     if (at <= jump.at || !isAway(price, jump)) return reading;
 
@@ -90,8 +91,9 @@ export function readSoundSeries(jump: PriceJump, subject: Subject): Seen[] {
 
 /** Whether sound sources have been nearer to the present price than to the trusted one, or show a run. */
 function isConfirmed(jump: PriceJump, last: Reading, subject: Subject): boolean {
+  const { watcher, asset } = subject;
   const { price = NaN } = last;
-  const limits = subject.watcher.plan.limitsOf(subject.asset);
+  const limits = watcher.plan.limitsOf(asset);
   const confirms = (one: Reading): boolean => {
     const market = marketOf(one, limits);
     const isAtNewLevel = one.at > jump.at && distanceOf(one.price ?? NaN, price) < LEVEL_FACTOR;
@@ -101,7 +103,8 @@ function isConfirmed(jump: PriceJump, last: Reading, subject: Subject): boolean 
 
   const sound = readSoundSeries(jump, subject).filter((one) => isAway(one.price ?? NaN, jump));
   const isDenied = !Number.isNaN(marketOf(sound.at(-1) ?? last, limits));
-  const showsRun = listSoldOut(subject).some(({ source }) => isSound(source, last, jump, subject));
+  const soldOut = listSoldOut(watcher.judgementOf(asset), watcher.seriesOf(asset, "price-gap"));
+  const showsRun = soldOut.some(({ source }) => isSound(source, last, jump, subject));
 
   return sound.some(confirms) || (price < jump.fromPrice && showsRun && !isDenied);
 }
