@@ -6,7 +6,6 @@ import type { Hex } from "../../../lib/hex.ts";
 import type { Seen } from "../readings.ts";
 import { highOf, lowOf, marketOf } from "../rules.ts";
 import type { Reading } from "../rules.ts";
-import { findHighest, isWellBelow, listSoldOut } from "../sold-out.ts";
 import type { Counted } from "../sources.ts";
 import type { Finding } from "../watcher.ts";
 
@@ -65,48 +64,43 @@ function isSound(source: Hex, { at, price = NaN }: Reading, jump: PriceJump, sub
   return distanceOf(move, 1) < distanceOf(move, price / jump.fromPrice);
 }
 
+/**
+ * W2: whether a source only bounds the price, and leaves room for the new level and for one nearer to the old. An exchange
+ * without bids is such a bound: a small depeg empties it as a real collapse does, and may be what has broken the feed.
+ */
+function isOpen(source: Counted, price: number, { fromPrice }: PriceJump): boolean {
+  const [low, high] = [lowOf(source), highOf(source)];
+  const nearestToOld = Math.min(Math.max(fromPrice, low), high);
+
+  return low <= price && price <= high && distanceOf(nearestToOld, price) >= LEVEL_FACTOR;
+}
+
 /** The asset's readings. Those away from the trusted level keep only the sources that can tell a true jump from a false one. */
 export function readSoundSeries(jump: PriceJump, subject: Subject): Seen[] {
-  const readings = subject.watcher.seriesOf(subject.asset, "price-gap");
-  const highest = Math.max(jump.fromPrice, findHighest(readings));
-
-  return readings.map((reading) => {
+  return subject.watcher.seriesOf(subject.asset, "price-gap").map((reading) => {
     const { at, price = NaN, others = [] } = reading;
     if (at <= jump.at || !isAway(price, jump)) return reading;
 
-    // W2: a bound that leaves room for the old price and the new one favours neither. A run may begin hours before a collapse.
-    const old = price < jump.fromPrice ? highest : jump.fromPrice;
-    const fitsBoth = (bound: Counted): boolean =>
-      lowOf(bound) <= price &&
-      price <= highOf(bound) &&
-      isWellBelow(lowOf(bound), old) &&
-      isWellBelow(old, highOf(bound));
-
     return {
       ...reading,
-      others: others.filter((one) => !fitsBoth(one) && isSound(one.source, reading, jump, subject)),
+      others: others.filter(
+        (one) => !isOpen(one, price, jump) && isSound(one.source, reading, jump, subject),
+      ),
     };
   });
 }
 
-/** Whether sound sources have been nearer to the present price than to the trusted one, or show a run. */
-function isConfirmed(jump: PriceJump, last: Reading, subject: Subject): boolean {
-  const { watcher, asset } = subject;
-  const { price = NaN } = last;
-  const limits = watcher.plan.limitsOf(asset);
-  const confirms = (one: Reading): boolean => {
+/** Whether sound sources have been nearer to the present price than to the trusted one. */
+function isConfirmed(jump: PriceJump, { price = NaN }: Reading, subject: Subject): boolean {
+  const limits = subject.watcher.plan.limitsOf(subject.asset);
+
+  return readSoundSeries(jump, subject).some((one) => {
     const market = marketOf(one, limits);
-    const isAtNewLevel = one.at > jump.at && distanceOf(one.price ?? NaN, price) < LEVEL_FACTOR;
+    const then = one.price ?? NaN;
+    const isAtNewLevel = one.at > jump.at && isAway(then, jump) && distanceOf(then, price) < LEVEL_FACTOR;
 
     return isAtNewLevel && distanceOf(market, price) < distanceOf(market, jump.fromPrice);
-  };
-
-  const sound = readSoundSeries(jump, subject).filter((one) => isAway(one.price ?? NaN, jump));
-  const isDenied = !Number.isNaN(marketOf(sound.at(-1) ?? last, limits));
-  const soldOut = listSoldOut(watcher.judgementOf(asset), watcher.seriesOf(asset, "price-gap"));
-  const showsRun = soldOut.some(({ source }) => isSound(source, last, jump, subject));
-
-  return sound.some(confirms) || (price < jump.fromPrice && showsRun && !isDenied);
+  });
 }
 
 function addTrip(known: PriceJump | undefined, { trip }: Finding, now: number, subject: Subject): PriceJump {

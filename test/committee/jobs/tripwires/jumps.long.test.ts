@@ -143,12 +143,26 @@ describe("A jump of a price, under the drafted modes", function () {
     });
   }
 
-  for (const leftAt of [94.8, 40, 5, 1e-30])
-    it(`L6 is a real collapse if a run has used up all bids, and left the exchanges' price at ${leftAt}`, async () => {
-      const pool = aCollapse(2, step(100, leftAt), () => [{ from: 95, to: 200, usd: 5e6 }]);
+  for (const cheapest of [99.5, 95, 60, 10])
+    it(`L6 is not confirmed by exchanges that have no bids, and sell from ${cheapest}`, async () => {
+      const positions = (minute: number): Position[] => [
+        ...(minute < -60 ? deep(100) : []),
+        { from: cheapest, to: 101, usd: 5e7 },
+      ];
 
-      expect(await run(pool, 70)).not.to.include("too low");
+      for (const leftAt of [cheapest - 0.1, 5, 1e-30])
+        for (const soldAt of [-60, 0]) {
+          const pool = aCollapse(2, (minute) => (minute < soldAt ? 100 : leftAt), positions);
+
+          expectThroughout((await run(pool, 70)).slice(1), "too low");
+        }
     });
+
+  it("L6 is confirmed by exchanges that have no bids, and sell at the new level", async () => {
+    const pool = aCollapse(2, step(100, 5), () => [{ from: 6, to: 200, usd: 5e7 }]);
+
+    expect(await run(pool, 70)).not.to.include("too low");
+  });
 
   it("L6 is held again on the next day, while the first freeze stands", async () => {
     const pool = aStakedEther(0.05);
@@ -258,14 +272,6 @@ describe("A jump of a price, under the drafted modes", function () {
           `${levels.join(" ")}: ${describeCourse(verdicts)}`,
         ).to.equal(expected);
       }
-    });
-
-  for (const leftAt of [99.4, 1e-30])
-    it(`L6 is a real collapse if its run began as a depeg, and left the exchanges' price at ${leftAt}`, async () => {
-      const pool = aCollapse(2, step(100, leftAt), () => [{ from: 99.5, to: 100.5, usd: 5e7 }]);
-      pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : minute < 70 ? 80 : 5);
-
-      expect(await run(pool, 90)).not.to.include("too low");
     });
 
   it("L6 is too high if it stops short of the market, where one exchange is sold out and the other trades", async () => {
