@@ -24,10 +24,12 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
   let example: Example;
   afterEach(() => example.close());
 
-  /** Deploys release 0.9.0, and replaces the named contracts. Resolves with all that were replaced, and the proposal's titles. */
-  async function replace(...ids: string[]) {
+  const replace = (...ids: string[]) => deployAndReplace(useCodeOf("0.9.0"), ids);
+
+  /** Resolves with all contracts that were replaced, and the proposal's titles. `code` chooses the release that is deployed. */
+  async function deployAndReplace(code: string[], ids: string[]) {
     const { propose, complete, readRecord, readAddress, actAs } = aReplacing(connection, example);
-    for (const key of ["deployer", "dao"] as const) await example.deploy(key, useCodeOf("0.9.0"));
+    for (const key of ["deployer", "dao"] as const) await example.deploy(key, code);
     await propose(...ids);
 
     const { marketId } = readRecord().markets["WETH"]!;
@@ -149,5 +151,15 @@ describe("npx breakwater deploy replaces hooks, and keeps a freeze from during t
     const { replaced, titles, formerPauser } = await replace("VenusPauseAdapter", "CollateralSteward");
     expect(replaced).to.include.members(["TrailingCaps", "VenusCapAdapter"]);
     expect(titles).to.contain(`Revoke the permission for setMintCap(uint256) from ${formerPauser}`);
+  });
+
+  it("on Venus, where the right to stop liquidations moves with the holds", async () => {
+    ({ example } = await anExampleOnVenus(connection));
+
+    const { replaced, titles, formerPauser } = await deployAndReplace([], ["PauseGuardian"]);
+    expect(replaced).to.include.members(["PauseGuardian", "VenusHoldingAdapter"]);
+    expect(titles).to.match(
+      new RegExp(`Revoke the permission for \\S*setActionsPaused\\S* from ${formerPauser}`),
+    );
   });
 });
