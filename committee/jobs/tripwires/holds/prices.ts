@@ -1,7 +1,8 @@
 // Whether a pool's price is proven wrong, proven right, or neither. Only the first renews a hold, and only the second ends one.
 //
 // Each reading has an error: how far the pool's price is from its reference, beyond the gap that the DAO has accepted. The
-// reference is the market. Only where no sound source works after an unconfirmed jump is it the price before that jump.
+// reference is the market. After a jump, it is what sound sources say, or else the trusted price. Other sources then prove no
+// price right, and count against one only if it is near the trusted price.
 // - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
 // - Right takes readings without an error.
 // The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
@@ -9,10 +10,18 @@ import { id } from "ethers";
 import type { Hex } from "../../../lib/hex.ts";
 import { openNotes } from "../../../pool/store.ts";
 import type { NoteStore, Notes } from "../../../pool/store.ts";
+import type { Seen } from "../readings.ts";
 import { held, isGapRule, lasting, marketOf } from "../rules.ts";
-import type { Reading } from "../rules.ts";
 import type { Finding, Watcher } from "../watcher.ts";
-import { LEVEL_FACTOR, followJump, isAway, isRemembered, isWayBack, readSoundSeries } from "./jumps.ts";
+import {
+  endJump,
+  followMarket,
+  isAway,
+  isRemembered,
+  isWayBack,
+  noteTrip,
+  readSoundMarket,
+} from "./jumps.ts";
 import type { PriceJump } from "./jumps.ts";
 
 export type Verdict = "too high" | "too low" | "right" | "unknown";
@@ -27,6 +36,13 @@ export interface Past {
   readonly isGapOpen: boolean;
   /** Unix seconds up to which the DAO has accepted what happened. */
   readonly acceptedAt: number;
+}
+
+interface Question extends Pick<Finding, "watcher" | "asset">, Pick<Past, "acceptedRatio"> {
+  /** What trips on the asset's price with the mode `act`, and whether a leap upwards is among it. */
+  readonly acting: readonly Finding[];
+  readonly isLeap: boolean;
+  readonly jump: PriceJump | undefined;
 }
 
 /** An error that was proven. Times are in unix seconds. */
@@ -45,10 +61,12 @@ interface Proof {
 const SAME_ERROR_SECONDS = 3_600;
 /** A hold buys time for a correction. An error that has outlasted this would only spend each week's budget. */
 const LONGEST_ERROR_SECONDS = 86_400;
+/** The error of a price that is half as high again as the trusted one. */
+const LEAST_JUMP_ERROR = 1 / 3;
 
 const keyOf = (asset: Hex): Hex => id(asset) as Hex;
 
-const holdsIn = (readings: readonly Reading[], test: (reading: Reading) => boolean): boolean =>
+const holdsIn = (readings: readonly Seen[], test: (reading: Seen) => boolean): boolean =>
   readings.length > 0 && readings.every(test);
 
 /** A share of the higher price: positive where the pool's is too low, and NaN where either is unknown. */
@@ -59,6 +77,14 @@ function measureError(price: number, reference: number, acceptedRatio: number): 
   return (reference - nearest) / Math.max(reference, nearest);
 }
 
+function readLatest({ watcher, asset }: Question) {
+  const limits = watcher.plan.limitsOf(asset);
+  const series = watcher.seriesOf(asset, "price-gap");
+  const { at = 0, price = NaN } = series.at(-1) ?? {};
+
+  return { limits, least: Math.min(limits.gapBps, limits.stuckBps) / 100_00, series, at, price };
+}
+
 /** Of one pool. It stores what it needs to judge after a restart as it did before (W5). */
 export class PriceVerdicts {
   readonly #proofs: Notes<Proof>;
@@ -66,7 +92,7 @@ export class PriceVerdicts {
 
   constructor(pool: Hex, store: NoteStore) {
     this.#proofs = openNotes(store, pool, "proven errors of prices");
-    this.#jumps = openNotes(store, pool, "jumps of prices");
+    this.#jumps = openNotes(store, pool, "trusted prices");
   }
 
   /** By the last proof of an error. NaN without one. */
@@ -82,72 +108,88 @@ export class PriceVerdicts {
   }
 
   judge(watcher: Watcher, asset: Hex, findings: readonly Finding[], past: Past): Verdict {
-    const limits = watcher.plan.limitsOf(asset);
-    const least = Math.min(limits.gapBps, limits.stuckBps) / 100_00;
-    const readings = watcher.seriesOf(asset, "price-gap");
-    const { at = 0, price = NaN } = readings.at(-1) ?? {};
-
-    const known = this.#jumps.all.get(keyOf(asset));
-    const remembered = known && isRemembered(known, at, past.acceptedAt) ? known : undefined;
+    const subject = { watcher, asset };
+    const now = watcher.seriesOf(asset, "price-gap").at(-1)?.at ?? 0;
+    const stored = this.#jumps.all.get(keyOf(asset));
+    const known = stored && isRemembered(stored, now) ? stored : undefined;
 
     // A feed that a bound holds back proves nothing about the pool's price.
     const trips = findings
       .filter((one) => one.asset === asset && (isGapRule(one.rule) || one.rule === "price-jump"))
-      .filter(
-        (one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one) && !isWayBack(one, remembered),
-      );
+      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one))
+      .filter((one) => !isWayBack(one, known, subject));
     const acting = trips.filter(({ mode }) => mode === "act");
-    const leap = acting.find(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
+    const isLeap = acting.some(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    const noted = followJump(remembered, acting, { at, price }, { watcher, asset });
-    if (noted !== undefined && noted !== known) this.#jumps.put(new Map([[keyOf(asset), noted]]));
+    let jump = noteTrip(known, acting, subject);
+    if (jump?.isOver === false && jump.trippedAt <= past.acceptedAt) jump = endJump(jump, subject);
+    if (jump?.isOver === false && !isLeap) jump = followMarket(jump, subject);
 
-    const jump = noted?.isConfirmed ? undefined : noted;
-    const series = jump ? readSoundSeries(jump, { watcher, asset }) : readings;
-    const last: Reading = series.at(-1) ?? { at };
+    const question = { ...subject, acting, isLeap, jump, acceptedRatio: past.acceptedRatio };
+    const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
+    const verdict =
+      this.#proveError(question) ?? (!isDoubted && this.#isRight(question) ? "right" : "unknown");
 
-    const referenceOf = (one: Reading): number => marketOf(one, limits) || (jump?.fromPrice ?? NaN);
-    const errorOf = (one: Reading): number =>
-      measureError(one.price ?? NaN, referenceOf(one), past.acceptedRatio);
-    const error = errorOf(last);
+    if (jump?.isOver === false && verdict === "right") jump = endJump(jump, subject);
+    if (jump !== undefined && jump !== stored) this.#jumps.put(new Map([[keyOf(asset), jump]]));
 
-    const stored = this.#proofs.all.get(keyOf(asset));
-    const earlier = stored && at - stored.lastAt <= SAME_ERROR_SECONDS ? stored : undefined;
-    const isTooLow = leap === undefined && error > 0;
+    return verdict;
+  }
+
+  #findRecentProof(asset: Hex, now: number): Proof | undefined {
+    const proof = this.#proofs.all.get(keyOf(asset));
+
+    return proof && now - proof.lastAt <= SAME_ERROR_SECONDS ? proof : undefined;
+  }
+
+  /** Stores the proof of an error, and gives its side. */
+  #proveError(question: Question): "too high" | "too low" | undefined {
+    const { asset, acting, isLeap, jump, acceptedRatio } = question;
+    const { limits, least, series, at, price } = readLatest(question);
+
+    const away = jump?.isOver === false && isAway(price, jump.trusted) ? jump : undefined;
+    const referenceOf = (one: Seen): number =>
+      away ? readSoundMarket(one, away, question) || away.trusted : marketOf(one, limits);
+    const errorOf = (one: Seen): number => measureError(one.price ?? NaN, referenceOf(one), acceptedRatio);
+    const reference = series.slice(-1).map(referenceOf)[0] ?? NaN;
+    const error = measureError(price, reference, acceptedRatio);
+
+    const earlier = this.#findRecentProof(asset, at);
+    const isTooLow = !isLeap && error > 0;
     const isSame = earlier?.isTooLow === isTooLow;
 
     // In a collapse, feed and market are far apart for a moment. Only the gap's own rules know what a lag explains.
     const isKnown = isSame || acting.some(({ rule }) => isGapRule(rule));
-    const byMarket = isKnown ? least : acting.length > 0 ? limits.wideGapBps / 100_00 : Infinity;
-    // A price that is back at its old level may follow the market again.
-    const byJump = jump && isAway(price, jump) ? 1 - 1 / LEVEL_FACTOR : Infinity;
-    const needed = Number.isNaN(marketOf(last, limits)) ? byJump : Math.min(byJump, byMarket);
+    const needed = isKnown ? least : away ? LEAST_JUMP_ERROR : Infinity;
     const isWrong = holdsIn(held(series, limits), (one) => (isTooLow ? 1 : -1) * errorOf(one) >= needed);
+    if (!isLeap && !isWrong) return undefined;
 
-    if (leap !== undefined || isWrong) {
-      const size = Math.abs(error) || 0;
-      const goesOn = isSame && size < earlier.leastSize + limits.gapBps / 100_00;
-      const since = goesOn ? earlier.since : at;
-      const leastSize = goesOn ? Math.min(size, earlier.leastSize) : size;
-      const higherUsd = Math.max(price, referenceOf(last) || 0);
-      this.#proofs.put(
-        new Map([[keyOf(asset), { isTooLow, price, higherUsd, since, leastSize, lastAt: at }]]),
-      );
+    const size = Math.abs(error) || 0;
+    const goesOn = isSame && size < earlier.leastSize + limits.gapBps / 100_00;
+    const since = goesOn ? earlier.since : at;
+    const leastSize = goesOn ? Math.min(size, earlier.leastSize) : size;
+    const higherUsd = Math.max(price, reference || 0);
+    this.#proofs.put(new Map([[keyOf(asset), { isTooLow, price, higherUsd, since, leastSize, lastAt: at }]]));
 
-      return isTooLow ? "too low" : "too high";
-    }
+    return isTooLow ? "too low" : "too high";
+  }
+
+  #isRight(question: Question): boolean {
+    const { asset, jump, acceptedRatio } = question;
+    const { limits, least, series, at, price } = readLatest(question);
+    const agrees = (one: Seen, reference: number): boolean =>
+      Math.abs(measureError(one.price ?? NaN, reference, acceptedRatio)) < least;
 
     // An exchange can be pushed to a wrong price for a moment. So the market alone must agree as long as a gap takes to trip.
-    const isCorrected = Math.abs(price / (earlier?.price ?? NaN) - 1) >= least / 2;
+    const isCorrected = Math.abs(price / (this.#findRecentProof(asset, at)?.price ?? NaN) - 1) >= least / 2;
     const window = isCorrected ? held(series, limits) : lasting(series, limits.lagSeconds, limits);
-    const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
 
-    // The old price may have been wrong too. It proves one right only for an asset that no source has judged since.
-    const hasMarket = (one: Reading): boolean => !Number.isNaN(marketOf(one, limits));
-    const needsMarket = series.some((one) => one.at >= (jump?.at ?? 0) && hasMarket(one));
-    const isRight = (one: Reading): boolean =>
-      Math.abs(errorOf(one)) < least && (hasMarket(one) || !needsMarket);
+    // The trusted price may be wrong too. It is proof only for an asset that no source has judged since the jump.
+    const isUnjudged = jump && series.every((one) => one.at < jump.at || Number.isNaN(marketOf(one, limits)));
+    const isProven = (one: Seen): boolean =>
+      agrees(one, isUnjudged ? jump.trusted : marketOf(one, limits)) &&
+      (jump?.isOver !== false || agrees(one, readSoundMarket(one, jump, question) || jump.trusted));
 
-    return !isDoubted && holdsIn(window, isRight) ? "right" : "unknown";
+    return holdsIn(window, isProven);
   }
 }

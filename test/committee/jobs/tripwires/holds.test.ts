@@ -41,6 +41,7 @@ function judge(
       limitsOf: () => THRESHOLDS,
       sourcesOf: () => ({ feeds: ["0x01", DEPENDENT], exchanges: [CONVERTED] }),
     },
+    survey: { assets: [{ asset: ASSET }, { asset: "0x05" }] },
     // The asset that it pays in has the same prices, and so has collapsed too.
     judgementOf: () => ({ paidIn: new Map([[CONVERTED, "0x05"]]) }),
     isTraced: () => isTraced,

@@ -53,6 +53,7 @@ async function run(pool: ScriptedPool, minutes: number, restartAt = NaN): Promis
     const { watcher, freezes, prices, alerts } = node;
     const { head } = pool;
     const watched = { watcher, asset: ASSET };
+    if (pool.minute % 600 === 599) await watcher.refresh(head);
     await watcher.advance(head);
     await freezes.follow(watcher, GUARDIAN, head, pin(head, pool.deps));
 
@@ -80,14 +81,16 @@ async function run(pool: ScriptedPool, minutes: number, restartAt = NaN): Promis
 const describeCourse = (verdicts: readonly Verdict[]): string =>
   verdicts.flatMap((one, minute) => (one === verdicts[minute - 1] ? [] : `${minute}: ${one}`)).join(", ");
 
-/** The asset is wstETH. The feed of ether, on which its price rests, fails by a factor. No market moves. */
-function aStakedEther(factor: number, discount = 0): ScriptedPool {
+/** The asset is wstETH. Its price rests on the feed of ether, and its exchanges pay in ether. */
+function aStakedEther(feed: Path, { market = steady(100), discount = 0 } = {}): ScriptedPool {
   const pool = new ScriptedPool();
   pool.isStakedEther = true;
-  pool.prices[ASSET] = pool.prices[ETHER] = step(100, 100 * factor);
+  pool.prices[ASSET] = pool.prices[ETHER] = feed;
   for (let i = 0; i < 2; i++) {
     pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, ETHER], steady(1 - discount), () => deep(1)));
-    pool.sources[ETHER]!.exchanges.push(pool.exchange([ETHER, DOLLAR], steady(100), () => deep(100)));
+    pool.sources[ETHER]!.exchanges.push(
+      pool.exchange([ETHER, DOLLAR], market, (minute) => deep(market(minute))),
+    );
   }
 
   return pool;
@@ -121,7 +124,7 @@ describe("A jump of a price, under the drafted modes", function () {
       it(`L6 stays wrong by the factor ${factor}, whatever exchanges on the failed feed say, ${when}`, async () => {
         for (const discount of [0, 0.03])
           for (const isEtherWatched of [true, false]) {
-            const pool = aStakedEther(factor, discount);
+            const pool = aStakedEther(step(100, 100 * factor), { discount });
             if (!isEtherWatched) pool.sources[ETHER]!.exchanges = [];
 
             expectThroughout((await run(pool, 80, restartAt)).slice(1), factor > 1 ? "too high" : "too low");
@@ -143,7 +146,7 @@ describe("A jump of a price, under the drafted modes", function () {
     });
   }
 
-  for (const cheapest of [99.5, 95, 60, 10])
+  for (const cheapest of [99.5, 95, 60, 15])
     it(`L6 is not confirmed by exchanges that have no bids, and sell from ${cheapest}`, async () => {
       const positions = (minute: number): Position[] => [
         ...(minute < -60 ? deep(100) : []),
@@ -165,12 +168,55 @@ describe("A jump of a price, under the drafted modes", function () {
   });
 
   it("L6 is held again on the next day, while the first freeze stands", async () => {
-    const pool = aStakedEther(0.05);
-    const isFailing = (minute: number): boolean => (minute >= 0 && minute < 20) || minute >= 1_700;
+    const pool = aStakedEther((minute) => ((minute >= 0 && minute < 20) || minute >= 1_700 ? 5 : 100));
     pool.sources[ETHER]!.exchanges = [];
-    pool.prices[ASSET] = pool.prices[ETHER] = (minute) => (isFailing(minute) ? 5 : 100);
 
     expectThroughout((await run(pool, 1_790)).slice(1_701), "too low");
+  });
+
+  for (const executed of [150, 220])
+    it(`L6 is held when it comes again, although the DAO accepts the first one in minute ${executed}`, async () => {
+      const pool = aStakedEther((minute) => ((minute >= 0 && minute < 20) || minute >= 200 ? 5 : 100));
+      pool.named = { ratio: 1, proposed: 90, executed };
+
+      expectThroughout((await run(pool, 240)).slice(201), "too low");
+    });
+
+  it("L6 is no longer held once the DAO has accepted it", async () => {
+    const pool = aCollapse(0, steady(100), () => []);
+    pool.named = { ratio: 1, proposed: 10, executed: 30 };
+    const verdicts = await run(pool, 90);
+
+    expectThroughout(verdicts.slice(1, 30), "too low");
+    expectThroughout(verdicts.slice(35), "right");
+  });
+
+  it("L6 is none if it corrects a halved price, also to a new high", async () => {
+    const feed: Path = (minute) => (minute < 0 ? 100 : minute < 20 ? 50 : 100.5);
+    const plain = aCollapse(2, steady(100), () => deep(100));
+    plain.prices[ASSET] = feed;
+
+    for (const pool of [plain, aStakedEther(feed)])
+      expectThroughout((await run(pool, 90)).slice(26), "right");
+  });
+
+  it("L6 is not over with half a correction, whatever sources say that cannot judge it", async () => {
+    const feed: Path = (minute) => (minute < 0 ? 100 : minute < 10 ? 5 : 65);
+    const soldOut = aCollapse(2, step(100, 94.9), () => [{ from: 95, to: 101, usd: 5e7 }]);
+    soldOut.prices[ASSET] = feed;
+
+    for (const pool of [soldOut, aStakedEther(feed)])
+      expect((await run(pool, 40)).slice(1)).not.to.include("right");
+  });
+
+  it("L6 is not confirmed by an exchange that is pushed for a moment, and then emptied", async () => {
+    const pool = aCollapse(
+      1,
+      (minute) => (minute === 10 || minute === 11 ? 5 : 100),
+      (minute) => (minute < 12 ? [{ from: 2, to: 200, usd: 5e7 }] : []),
+    );
+
+    expectThroughout((await run(pool, 70)).slice(13), "too low");
   });
 
   it("L6 proves no error in an ordinary fall after its correction", async () => {
@@ -195,7 +241,7 @@ describe("A jump of a price, under the drafted modes", function () {
   ] as const)
     it(`L6 changes no verdict after its correction, with a later price of ${price} and a market of ${market}`, async () => {
       const judgeAfter = async (wrong: number): Promise<Verdict[]> => {
-        const pool = aStakedEther(1);
+        const pool = aStakedEther(steady(100));
         const ether = (minute: number): number => (minute >= 0 && minute < 20 ? wrong : 100);
         const ratio = (minute: number): number => (minute < 100 ? 1 : market / 100);
         pool.prices[ETHER] = ether;
@@ -248,30 +294,32 @@ describe("A jump of a price, under the drafted modes", function () {
     expectThroughout(verdicts.slice(60), "right");
   });
 
-  for (let seed = 1; seed <= 24; seed++)
-    it(`L6 is judged by the true price on any path of a failed feed, with any sources and a restart (seed ${seed})`, async () => {
+  for (let seed = 1; seed <= 32; seed++)
+    it(`L6 is judged by the true price on any path of it and of a failed feed, with any sources and a restart (seed ${seed})`, async () => {
       const dice = createDice(seed);
-      const levels = [
-        dice.pick([0.3, 5, 300, 600]),
-        ...[1, 2, 3].map(() => dice.pick([0.3, 5, 100, 100.5, 300, 600])),
-      ];
-      const minutes = dice.pick([10, 35, 70]);
-      const path: Path = (minute) => (minute < 0 ? 100 : levels[Math.floor(minute / minutes)]!);
-
       const references = seed % 4;
-      const pool = references === 3 ? aStakedEther(1) : aCollapse(references, steady(100), () => deep(100));
-      pool.prices[ASSET] = path;
-      if (pool.isStakedEther) pool.prices[ETHER] = path;
-      const verdicts = await run(pool, 4 * minutes, dice.pick([1, 2, 3]) * minutes + 5);
+      const minutes = dice.pick([10, 35, 70]);
+      const errors = [
+        dice.pick([0.003, 0.05, 3, 6]),
+        ...[1, 2, 3, 4].map(() => dice.pick([0.003, 0.05, 1, 1, 1.005, 3, 6])),
+      ];
+      // Without a source, nobody can know that the market has moved.
+      const truths = errors.map(() => (references === 0 ? 100 : dice.pick([100, 85, 64])));
+      const market: Path = (minute) => truths[Math.floor(minute / minutes)] ?? 100;
+      const feed: Path = (minute) => market(minute) * (errors[Math.floor(minute / minutes)] ?? 1);
 
-      for (const [place, level] of levels.entries()) {
-        const expected = level < 100 ? "too low" : level > 101 ? "too high" : "right";
+      const pool =
+        references === 3
+          ? aStakedEther(feed, { market })
+          : aCollapse(references, market, (minute) => deep(market(minute)));
+      pool.prices[ASSET] = feed;
+      const verdicts = await run(pool, errors.length * minutes, dice.pick([1, 2, 3]) * minutes + 5);
 
+      for (const [place, error] of errors.entries())
         expect(
           verdicts[(place + 1) * minutes - 1],
-          `${levels.join(" ")}: ${describeCourse(verdicts)}`,
-        ).to.equal(expected);
-      }
+          `${truths.join(" ")} times ${errors.join(" ")}: ${describeCourse(verdicts)}`,
+        ).to.equal(error < 1 ? "too low" : error > 1.01 ? "too high" : "right");
     });
 
   it("L6 is too high if it stops short of the market, where one exchange is sold out and the other trades", async () => {
@@ -294,8 +342,7 @@ describe("A jump of a price, under the drafted modes", function () {
   });
 
   it("L6 is over with its correction after more than a day", async () => {
-    const pool = aStakedEther(1);
-    pool.prices[ASSET] = pool.prices[ETHER] = (minute) => (minute >= 0 && minute < 1_560 ? 5 : 100);
+    const pool = aStakedEther((minute) => (minute >= 0 && minute < 1_560 ? 5 : 100));
 
     expectThroughout((await run(pool, 1_570)).slice(1_561), "right");
   });
