@@ -121,26 +121,30 @@ export const stuckPrice: Rule = (series, limits) => {
   return late && { ...late, evidence: [...new Set([first, ...late.evidence])] };
 };
 
+export const priceOf = ({ price }: Reading): number | undefined => price;
+
 /**
  * The pool's price, or the value of its shares, has leapt above all recent ones, or the price has collapsed below them.
  * Exchanges cannot clear it: a pump moves them too.
  */
 export const priceJump: Rule = (series, limits) =>
-  leapToNewHigh(series, ({ price }) => price, limits) ??
-  shareJump(series, limits) ??
-  priceCollapse(series, limits);
+  leapToNewHigh(series, priceOf, limits) ?? shareJump(series, limits) ?? priceCollapse(series, limits);
 
 /** The end of a pump is no collapse. */
 const priceCollapse: Rule = (series, limits) => {
-  const trip = leap(series, ({ price }) => price, 1 - limits.collapseBps / 1e4, limits);
+  const factor = 1 - limits.collapseBps / 1e4;
+  const trip = leap(series, priceOf, factor, limits);
   if (trip === null) return null;
 
-  const before = readingsBefore(series, trip, limits.reboundSeconds);
+  const before = readingsBefore(dropSpikes(series, priceOf, factor), trip, limits.reboundSeconds);
 
-  return before.some(({ price = Infinity }) => price * (1 - limits.collapseBps / 1e4) < trip.found)
-    ? null
-    : trip;
+  return before.some(({ price = Infinity }) => price * factor < trip.found) ? null : trip;
 };
+
+/** As `priceJump`, but a return to a recent price counts too. */
+export const anyPriceJump: Rule = (series, limits) =>
+  leap(series, priceOf, 1 + limits.priceJumpBps / 1e4, limits) ??
+  leap(series, priceOf, 1 - limits.collapseBps / 1e4, limits);
 
 /** Inflating a market to less would be a cheap way to have a whole pool frozen. */
 const LEAST_INFLATED_USD = 10_000;
@@ -178,10 +182,11 @@ function leapToNewHigh<R extends Reading>(
   figureOf: (reading: Reading) => number | undefined,
   limits: Thresholds,
 ): Trip<R> | null {
-  const trip = leap(series, figureOf, 1 + limits.priceJumpBps / 1e4, limits);
+  const factor = 1 + limits.priceJumpBps / 1e4;
+  const trip = leap(series, figureOf, factor, limits);
   if (trip === null) return null;
 
-  const before = readingsBefore(series, trip, limits.reboundSeconds);
+  const before = readingsBefore(dropSpikes(series, figureOf, factor), trip, limits.reboundSeconds);
 
   return before.some((one) => (figureOf(one) ?? 0) >= trip.found) ? null : trip;
 }
@@ -276,6 +281,21 @@ export function marketOf(
 export function gapOf(reading: Pick<Reading, "price" | "others">, limits: Thresholds): number {
   const [price, market] = [reading.price ?? NaN, marketOf(reading, limits)];
   return (market - price) / Math.max(market, price);
+}
+
+/** Without the readings that are beyond `factor` times both neighbours. Such a spike trips nothing, so it excuses no later leap. */
+export function dropSpikes<R extends Reading>(
+  series: readonly R[],
+  figureOf: (reading: Reading) => number | undefined,
+  factor: number,
+): readonly R[] {
+  const figures = series.map((one) => figureOf(one) ?? NaN);
+  const isBeyond = (figure = NaN, neighbour = NaN): boolean =>
+    factor > 1 ? figure >= neighbour * factor : figure <= neighbour * factor;
+
+  return series.filter(
+    (_, i) => !(isBeyond(figures[i], figures[i - 1]) && isBeyond(figures[i], figures[i + 1])),
+  );
 }
 
 /** The readings of this many seconds before the level from which a figure leapt. */

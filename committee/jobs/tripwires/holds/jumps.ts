@@ -1,9 +1,9 @@
 // A jump of the pool's price may be true or false, and its rule trips for an hour only. So a node keeps a trusted price, which
-// is at first the one before the jump. Only sound sources move it, and the jump is over once the price is proven right, or the
-// DAO accepts it.
+// is at first the one before the jump. Only sound sources move it, and the jump is over once the pool's price is near it, or the
+// DAO accepts that price.
 import type { Hex } from "../../../lib/hex.ts";
 import type { Seen } from "../readings.ts";
-import { held, lasting, marketOf } from "../rules.ts";
+import { anyPriceJump, dropSpikes, held, lasting, marketOf, priceOf } from "../rules.ts";
 import { agree } from "../sources.ts";
 import type { Counted } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
@@ -14,9 +14,9 @@ export interface PriceJump {
   /** The pool's prices of all its assets before the jump, and their time. */
   readonly before: Readonly<Record<Hex, number>>;
   readonly at: number;
-  readonly trippedAt: number;
-  /** When the price was last away from the trusted one, to within an hour. */
-  readonly awayAt: number;
+  /** The level that the pool's price has last moved to, and when. */
+  readonly level: number;
+  readonly movedAt: number;
   readonly isOver: boolean;
 }
 
@@ -24,17 +24,19 @@ type Subject = Pick<Finding, "watcher" | "asset">;
 
 /** The rule takes a return to a price of the last day for no jump, so a fault that comes again within it would be missed. */
 const REMEMBERED_SECONDS = 90_000;
-const HOUR = 3_600;
 
 /** No ordinary day moves a price by half. */
 export const isAway = (price: number, trusted: number): boolean => Math.abs(price - trusted) >= trusted / 2;
 
-export const isRemembered = ({ awayAt }: PriceJump, now: number): boolean =>
-  now - awayAt <= REMEMBERED_SECONDS;
+export const isRemembered = ({ isOver, level, trusted, movedAt }: PriceJump, now: number): boolean =>
+  (!isOver && isAway(level, trusted)) || now - movedAt <= REMEMBERED_SECONDS;
 
 const isOfPrice = ({ rule, trip }: Finding): boolean => rule === "price-jump" && trip.market === undefined;
 
 const readSeries = ({ watcher, asset }: Subject): readonly Seen[] => watcher.seriesOf(asset, "price-gap");
+
+const isNear = (price: number, other: number, { watcher, asset }: Subject): boolean =>
+  Math.abs(price / other - 1) < watcher.plan.limitsOf(asset).gapBps / 100_00;
 
 const findReading = (subject: Subject, time: number): Seen | undefined =>
   readSeries(subject).findLast(({ at, price }) => at <= time && price !== undefined);
@@ -51,10 +53,12 @@ export function isWayBack(finding: Finding, jump: PriceJump | undefined, subject
   if (jump !== undefined) return !isAway(found, jump.trusted);
 
   const limits = subject.watcher.plan.limitsOf(subject.asset);
-  const base = evidence.slice(0, 2);
-  const earlier = readSeries(subject).filter(({ at }) => at <= (base[0]?.at ?? 0));
-  const market = Math.min(...base.map((one) => marketOf(one, limits) || 0));
-  const highest = Math.max(market, ...earlier.map(({ price = 0 }) => price));
+  const earlier = readSeries(subject).filter(({ at }) => at <= (evidence[1]?.at ?? 0));
+  const prices = dropSpikes(earlier, priceOf, 1 + limits.priceJumpBps / 100_00).map(({ price = 0 }) => price);
+
+  // A feed follows a pump late, so the market must have stood there for long.
+  const markets = lasting(earlier, limits.jumpSeconds, limits).map((one) => marketOf(one, limits) || 0);
+  const highest = Math.max(...prices, markets.length > 0 ? Math.min(...markets) : 0);
 
   return found > expected && found * (1 - limits.gapBps / 100_00) < highest;
 }
@@ -76,10 +80,12 @@ function isSound({ source }: Counted, time: number, jump: PriceJump, subject: Su
   if (paying === undefined || reading === undefined) return false;
 
   const trusted = jump.before[paying.asset] ?? NaN;
-  const isNear = (price: number): boolean =>
-    Math.abs((reading.price ?? NaN) / price - 1) < watcher.plan.limitsOf(asset).gapBps / 100_00;
+  const { price = NaN } = reading;
 
-  return isNear(trusted) || isNear(readSoundMarket(reading, { ...jump, trusted }, paying, [...path, asset]));
+  return (
+    isNear(price, trusted, subject) ||
+    isNear(price, readSoundMarket(reading, { ...jump, trusted }, paying, [...path, asset]), subject)
+  );
 }
 
 /**
@@ -92,48 +98,57 @@ export function readSoundMarket(reading: Seen, jump: PriceJump, subject: Subject
   return marketOf({ price: jump.trusted, others }, subject.watcher.plan.limitsOf(subject.asset));
 }
 
-/** The jump after one more reading, with a trip that is new, or with a price that is again as far away as a trip takes. */
-export function noteTrip(
+/** The jump after one more reading. After one that is over, any jump since the price's last move opens the next. */
+export function followPrice(
   known: PriceJump | undefined,
   acting: readonly Finding[],
   subject: Subject,
 ): PriceJump | undefined {
+  const series = readSeries(subject);
+  const { at: movedAt = 0, price: level = NaN } = series.at(-1) ?? {};
+
+  if (known?.isOver === false)
+    return isAway(level, known.level) || isAway(known.level, level) ? { ...known, level, movedAt } : known;
+
   const limits = subject.watcher.plan.limitsOf(subject.asset);
-  const last = held(readSeries(subject), limits);
-  const now = last.at(-1)?.at ?? 0;
-  const trip = acting.find(isOfPrice)?.trip;
-  const at = trip?.evidence[0]?.at ?? NaN;
-  const opened = { trippedAt: now, awayAt: now, isOver: false };
+  const since = series.filter(({ at }) => at >= (known?.movedAt ?? Infinity));
+  const trip = known ? anyPriceJump(since, limits) : acting.find(isOfPrice)?.trip;
+  const at = trip?.evidence[0]?.at ?? 0;
 
-  if (known === undefined)
-    return trip && { trusted: trip.expected, before: readPrices(subject.watcher, at), at, ...opened };
-
-  const isFar = ({ price = NaN }: Seen): boolean =>
-    price >= known.trusted * (1 + limits.priceJumpBps / 100_00) ||
-    price <= known.trusted * (1 - limits.collapseBps / 100_00);
-  const isAgain = known.isOver && last.length > 0 && last.every(isFar);
-  if (at >= known.trippedAt || isAgain) return { ...known, ...opened };
-
-  const isStillAway = !known.isOver && isAway(last.at(-1)?.price ?? NaN, known.trusted);
-
-  return isStillAway && now - known.awayAt >= HOUR ? { ...known, awayAt: now } : known;
+  return trip
+    ? { trusted: trip.expected, before: readPrices(subject.watcher, at), at, level, movedAt, isOver: false }
+    : known;
 }
 
-/** Moves the trusted price to the sound sources' one. An exchange can be pushed for a moment, so that must have lasted. */
+/**
+ * Moves the trusted price to the last one that sound sources have shown for a while, since an exchange can be pushed for a
+ * moment. The market may have moved long before the feed, so all readings count since the pool's price came to its old level.
+ */
 export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
   const limits = subject.watcher.plan.limitsOf(subject.asset);
-  const markets = lasting(readSeries(subject), limits.lagSeconds, limits).map((one) =>
-    readSoundMarket(one, jump, subject),
-  );
-  const trusted = markets.at(-1) ?? NaN;
-  const hasLasted = trusted > 0 && markets.every((market) => market > 0 && !isAway(market, trusted));
+  const series = readSeries(subject);
+  const old = jump.before[subject.asset] ?? NaN;
+  const first =
+    series.findLastIndex(({ at, price = old }) => at < jump.at && !isNear(price, old, subject)) + 1;
+  const markets = series
+    .slice(first)
+    .map((one) => ({ at: one.at, price: readSoundMarket(one, jump, subject) }));
 
-  return hasLasted && !agree(trusted, jump.trusted) ? { ...jump, trusted } : jump;
+  const trusted = markets.findLast(({ price }, place) => {
+    const window = lasting(markets.slice(0, place + 1), limits.lagSeconds, limits);
+
+    return window.length > 0 && window.every((one) => one.price > 0 && !isAway(one.price, price));
+  })?.price;
+
+  return trusted === undefined || agree(trusted, jump.trusted) ? jump : { ...jump, trusted };
 }
 
-/** Trusts the present prices. */
-export function endJump(jump: PriceJump, { watcher, asset }: Subject): PriceJump {
-  const before = readPrices(watcher, Infinity);
+/** Ends the jump if the price has come near the trusted one, or if the DAO has accepted it since its last move. */
+export function tryToEnd(jump: PriceJump, acceptedAt: number, subject: Subject): PriceJump {
+  const last = held(readSeries(subject), subject.watcher.plan.limitsOf(subject.asset));
+  if (jump.movedAt <= acceptedAt) return { ...jump, trusted: last.at(-1)?.price ?? jump.level, isOver: true };
 
-  return { ...jump, trusted: before[asset] ?? jump.trusted, before, isOver: true };
+  const isBack = last.length > 0 && last.every(({ price = NaN }) => isNear(price, jump.trusted, subject));
+
+  return isBack ? { ...jump, isOver: true } : jump;
 }

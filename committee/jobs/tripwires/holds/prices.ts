@@ -14,13 +14,13 @@ import type { Seen } from "../readings.ts";
 import { held, isGapRule, lasting, marketOf } from "../rules.ts";
 import type { Finding, Watcher } from "../watcher.ts";
 import {
-  endJump,
   followMarket,
+  followPrice,
   isAway,
   isRemembered,
   isWayBack,
-  noteTrip,
   readSoundMarket,
+  tryToEnd,
 } from "./jumps.ts";
 import type { PriceJump } from "./jumps.ts";
 
@@ -111,7 +111,8 @@ export class PriceVerdicts {
     const subject = { watcher, asset };
     const now = watcher.seriesOf(asset, "price-gap").at(-1)?.at ?? 0;
     const stored = this.#jumps.all.get(keyOf(asset));
-    const known = stored && isRemembered(stored, now) ? stored : undefined;
+    const isActing = watcher.plan.modeOf(asset, "price-jump") === "act";
+    const known = isActing && stored && isRemembered(stored, now) ? stored : undefined;
 
     // A feed that a bound holds back proves nothing about the pool's price.
     const trips = findings
@@ -121,19 +122,15 @@ export class PriceVerdicts {
     const acting = trips.filter(({ mode }) => mode === "act");
     const isLeap = acting.some(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
-    let jump = noteTrip(known, acting, subject);
-    if (jump?.isOver === false && jump.trippedAt <= past.acceptedAt) jump = endJump(jump, subject);
-    if (jump?.isOver === false && !isLeap) jump = followMarket(jump, subject);
+    let jump = followPrice(known, acting, subject);
+    if (jump?.isOver === false)
+      jump = tryToEnd(isLeap ? jump : followMarket(jump, subject), past.acceptedAt, subject);
+    if (jump !== undefined && jump !== stored) this.#jumps.put(new Map([[keyOf(asset), jump]]));
 
     const question = { ...subject, acting, isLeap, jump, acceptedRatio: past.acceptedRatio };
     const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
-    const verdict =
-      this.#proveError(question) ?? (!isDoubted && this.#isRight(question) ? "right" : "unknown");
 
-    if (jump?.isOver === false && verdict === "right") jump = endJump(jump, subject);
-    if (jump !== undefined && jump !== stored) this.#jumps.put(new Map([[keyOf(asset), jump]]));
-
-    return verdict;
+    return this.#proveError(question) ?? (!isDoubted && this.#isRight(question) ? "right" : "unknown");
   }
 
   #findRecentProof(asset: Hex, now: number): Proof | undefined {

@@ -39,6 +39,7 @@ function judge(
   const watcher = {
     plan: {
       limitsOf: () => THRESHOLDS,
+      modeOf: () => mode,
       sourcesOf: () => ({ feeds: ["0x01", DEPENDENT], exchanges: [CONVERTED] }),
     },
     survey: { assets: [{ asset: ASSET }, { asset: "0x05" }] },
@@ -139,6 +140,14 @@ describe("The verdict on a price, by which members sign holds", () => {
 
   it("L6 proves nothing by a rule that only alerts", () => {
     expect(judge([calm, { price: 300, market: 100 }], { mode: "alert" }).at(-1)).to.equal("unknown");
+  });
+
+  it("L6 forgets a jump once its rule only alerts", () => {
+    const verdicts = new PriceVerdicts(POOL, NO_STORE);
+    const collapse = [calm, { price: 5 }];
+
+    expect(judge(collapse, {}, verdicts).at(-1)).to.equal("too low");
+    expect(judge(collapse, { mode: "alert" }, verdicts).at(-1)).to.equal("unknown");
   });
 
   it("L6 holds no collapse that the market confirms, and no price that a bound keeps right", () => {

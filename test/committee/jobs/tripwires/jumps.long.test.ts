@@ -176,10 +176,46 @@ describe("A jump of a price, under the drafted modes", function () {
 
   for (const executed of [150, 220])
     it(`L6 is held when it comes again, although the DAO accepts the first one in minute ${executed}`, async () => {
-      const pool = aStakedEther((minute) => ((minute >= 0 && minute < 20) || minute >= 200 ? 5 : 100));
-      pool.named = { ratio: 1, proposed: 90, executed };
+      for (const corrected of [100, 85]) {
+        const pool = aStakedEther((minute) =>
+          minute < 0 ? 100 : minute < 20 || minute >= 200 ? 5 : corrected,
+        );
+        pool.sources[ETHER]!.exchanges = [];
+        pool.named = { ratio: 1, proposed: 90, executed };
 
-      expectThroughout((await run(pool, 240)).slice(201), "too low");
+        expectThroughout((await run(pool, 240)).slice(201), "too low");
+      }
+    });
+
+  for (const lag of [0, 2, 15])
+    it(`L6 is held for an hour if it is a pump, which the feed follows after ${lag} minutes`, async () => {
+      const market = step(100, 300);
+      const pool = aCollapse(2, market, (minute) => deep(market(minute)));
+      pool.prices[ASSET] = (minute) => market(minute - lag);
+
+      expectThroughout((await run(pool, lag + 50)).slice(lag + 1), "too high");
+    });
+
+  for (const lag of [0, 30])
+    it(`L6 is real if exchanges show it for 20 minutes, and the feed follows after ${lag} and slowly recovers`, async () => {
+      const market: Path = (minute) => (minute < 0 ? 100 : Math.min(9, 5 + minute / 30));
+      const pool = aCollapse(2, market, (minute) => (minute < 20 ? deep(market(minute)) : []));
+      pool.prices[ASSET] = (minute) => market(minute - lag);
+
+      const verdicts = (await run(pool, lag + 130)).slice(lag + 1);
+
+      expect(verdicts, describeCourse(verdicts)).not.to.include("too low").and.not.to.include("too high");
+    });
+
+  for (const [wrong, verdict] of [
+    [5, "too low"],
+    [300, "too high"],
+  ] as const)
+    it(`L6 to ${wrong} is held although one block has had that price before`, async () => {
+      const pool = aStakedEther((minute) => (minute === 0 || minute >= 10 ? wrong : 100));
+      pool.sources[ETHER]!.exchanges = [];
+
+      expectThroughout((await run(pool, 80)).slice(11), verdict);
     });
 
   it("L6 is no longer held once the DAO has accepted it", async () => {
@@ -306,7 +342,8 @@ describe("A jump of a price, under the drafted modes", function () {
       // Without a source, nobody can know that the market has moved.
       const truths = errors.map(() => (references === 0 ? 100 : dice.pick([100, 85, 64])));
       const market: Path = (minute) => truths[Math.floor(minute / minutes)] ?? 100;
-      const feed: Path = (minute) => market(minute) * (errors[Math.floor(minute / minutes)] ?? 1);
+      const lag = dice.pick([0, 2]);
+      const feed: Path = (minute) => market(minute - lag) * (errors[Math.floor(minute / minutes)] ?? 1);
 
       const pool =
         references === 3

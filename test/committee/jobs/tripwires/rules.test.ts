@@ -124,6 +124,14 @@ describe("the tripwires' rules", () => {
       expect(firstTrip(times(3, priced(0.05)))).to.deep.equal(["price-jump", 2]);
     });
 
+    it("takes one odd reading for no price to return to", () => {
+      for (const odd of [priced(0.05), priced(3)])
+        expect(firstTrip(times(3, odd), [...CALM, odd, ...times(10, priced(1))])).to.deep.equal([
+          "price-jump",
+          2,
+        ]);
+    });
+
     it("takes neither the end of a pump nor a slow fall for a collapse", () => {
       expect(firstTrip(times(3, priced(1)), [...CALM, ...times(400, priced(20))])).to.equal(null);
       expect(firstTrip([0.5, 0.25, 0.12, 0.06].flatMap((price) => times(400, priced(price))))).to.equal(null);
