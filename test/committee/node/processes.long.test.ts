@@ -181,7 +181,7 @@ describe("Seven node processes over the mesh", function () {
   it("passes its own doctor", async () => {
     const doctor = new NodeProcess(configs[0]!, "doctor");
     const code = await doctor.exited;
-    expect(code, "peers are not running yet").to.equal(2);
+    expect(code, "although its peers are not running yet").to.equal(0);
     expect(doctor.stderr.replaceAll(/^Still checking .*\n/gm, "")).to.equal("");
   });
 
