@@ -4,6 +4,7 @@
 import type { Hex } from "../../../lib/hex.ts";
 import type { Seen } from "../readings.ts";
 import { anyPriceJump, dropSpikes, held, lasting, marketOf, priceOf } from "../rules.ts";
+import type { Trip } from "../rules.ts";
 import { agree } from "../sources.ts";
 import type { Counted } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
@@ -11,6 +12,8 @@ import type { Finding, Watcher } from "../watcher.ts";
 /** Times are in unix seconds. */
 export interface PriceJump {
   readonly trusted: number;
+  /** When sound sources last moved it. */
+  readonly provenAt: number;
   /** The pool's prices of all its assets before the jump, and their time. */
   readonly before: Readonly<Record<Hex, number>>;
   readonly at: number;
@@ -46,21 +49,28 @@ const readPrices = (watcher: Watcher, time: number): PriceJump["before"] =>
     watcher.survey.assets.map(({ asset }) => [asset, findReading({ watcher, asset }, time)?.price ?? 0]),
   );
 
+const readBefore = ({ evidence }: Trip, subject: Subject): readonly Seen[] =>
+  readSeries(subject).filter(({ at }) => at <= (evidence[1]?.at ?? 0));
+
+/** The market's lowest price in the hour before a leap, or 0. A feed follows a pump late, so its last price proves nothing. */
+function readStandingMarket(trip: Trip, subject: Subject): number {
+  const limits = subject.watcher.plan.limitsOf(subject.asset);
+  const hour = lasting(readBefore(trip, subject), limits.jumpSeconds, limits);
+
+  return hour.length > 0 ? Math.min(...hour.map((one) => marketOf(one, limits) || 0)) : 0;
+}
+
 /** Whether the rule on jumps trips on a correction: to the trusted price, or to about one that pool or market had before. */
 export function isWayBack(finding: Finding, jump: PriceJump | undefined, subject: Subject): boolean {
-  const { found, expected, evidence } = finding.trip;
+  const { trip } = finding;
   if (!isOfPrice(finding)) return false;
-  if (jump !== undefined) return !isAway(found, jump.trusted);
+  if (jump !== undefined) return !isAway(trip.found, jump.trusted);
 
-  const limits = subject.watcher.plan.limitsOf(subject.asset);
-  const earlier = readSeries(subject).filter(({ at }) => at <= (evidence[1]?.at ?? 0));
-  const prices = dropSpikes(earlier, priceOf, 1 + limits.priceJumpBps / 100_00).map(({ price = 0 }) => price);
+  const { priceJumpBps, gapBps } = subject.watcher.plan.limitsOf(subject.asset);
+  const earlier = dropSpikes(readBefore(trip, subject), priceOf, 1 + priceJumpBps / 100_00);
+  const highest = Math.max(readStandingMarket(trip, subject), ...earlier.map(({ price = 0 }) => price));
 
-  // A feed follows a pump late, so the market must have stood there for long.
-  const markets = lasting(earlier, limits.jumpSeconds, limits).map((one) => marketOf(one, limits) || 0);
-  const highest = Math.max(...prices, markets.length > 0 ? Math.min(...markets) : 0);
-
-  return found > expected && found * (1 - limits.gapBps / 100_00) < highest;
+  return trip.found > trip.expected && trip.found * (1 - gapBps / 100_00) < highest;
 }
 
 /**
@@ -98,7 +108,7 @@ export function readSoundMarket(reading: Seen, jump: PriceJump, subject: Subject
   return marketOf({ price: jump.trusted, others }, subject.watcher.plan.limitsOf(subject.asset));
 }
 
-/** The jump after one more reading. After one that is over, any jump since the price's last move opens the next. */
+/** The jump after one more reading. After one that is over, any jump away from its trusted price opens the next. */
 export function followPrice(
   known: PriceJump | undefined,
   acting: readonly Finding[],
@@ -113,15 +123,33 @@ export function followPrice(
   const limits = subject.watcher.plan.limitsOf(subject.asset);
   const since = series.filter(({ at }) => at >= (known?.movedAt ?? Infinity));
   const trip = known ? anyPriceJump(since, limits) : acting.find(isOfPrice)?.trip;
-  const at = trip?.evidence[0]?.at ?? 0;
+  if (!trip || (known && !isAway(trip.found, known.trusted))) return known;
 
-  return trip
-    ? { trusted: trip.expected, before: readPrices(subject.watcher, at), at, level, movedAt, isOver: false }
-    : known;
+  const at = trip.evidence[0]?.at ?? 0;
+  const before = readPrices(subject.watcher, at);
+
+  return {
+    trusted: trip.expected,
+    provenAt: 0,
+
+    before,
+    at,
+    level,
+    movedAt,
+    isOver: false,
+  };
+}
+
+/** Whether the price has leapt upwards within the hour. The rule takes a second pump for a rebound, so it is no guide. */
+export function isLeaping({ isOver, trusted }: PriceJump, subject: Subject): boolean {
+  const trip = anyPriceJump(readSeries(subject), subject.watcher.plan.limitsOf(subject.asset));
+  if (isOver || trip === null || trip.found < Math.max(trip.expected, trusted)) return false;
+
+  return isAway(trip.found, trusted) && !isNear(trip.found, readStandingMarket(trip, subject), subject);
 }
 
 /**
- * Moves the trusted price to the last one that sound sources have shown for a while, since an exchange can be pushed for a
+ * Moves the trusted price only as far as sound sources have gone for a while, since an exchange can be pushed for a
  * moment. The market may have moved long before the feed, so all readings count since the pool's price came to its old level.
  */
 export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
@@ -134,13 +162,16 @@ export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
     .slice(first)
     .map((one) => ({ at: one.at, price: readSoundMarket(one, jump, subject) }));
 
-  const trusted = markets.findLast(({ price }, place) => {
-    const window = lasting(markets.slice(0, place + 1), limits.lagSeconds, limits);
+  const window = markets
+    .map((_, place) => lasting(markets.slice(0, place + 1), limits.lagSeconds, limits))
+    .findLast((one) => one.length > 0 && one.every(({ price }) => price > 0));
+  const provenAt = window?.at(-1)?.at ?? 0;
+  if (window === undefined || provenAt <= jump.provenAt) return jump;
 
-    return window.length > 0 && window.every((one) => one.price > 0 && !isAway(one.price, price));
-  })?.price;
+  const prices = window.map(({ price }) => price);
+  const trusted = Math.min(Math.max(jump.trusted, Math.min(...prices)), Math.max(...prices));
 
-  return trusted === undefined || agree(trusted, jump.trusted) ? jump : { ...jump, trusted };
+  return agree(trusted, jump.trusted) ? jump : { ...jump, trusted, provenAt };
 }
 
 /** Ends the jump if the price has come near the trusted one, or if the DAO has accepted it since its last move. */

@@ -5,7 +5,7 @@
 // price right, and count against one only if it is near the trusted price.
 // - Wrong takes a rule that acts, and an error in the last two readings. Its side is that of the error, never that of the rule.
 // - Right takes readings without an error.
-// The one exception is a leap upwards, because a pump moves the market too. It is wrong for as long as its rule trips.
+// The one exception is a leap upwards, because a pump moves the market too. It is wrong for an hour.
 import { id } from "ethers";
 import type { Hex } from "../../../lib/hex.ts";
 import { openNotes } from "../../../pool/store.ts";
@@ -17,6 +17,7 @@ import {
   followMarket,
   followPrice,
   isAway,
+  isLeaping,
   isRemembered,
   isWayBack,
   readSoundMarket,
@@ -39,7 +40,7 @@ export interface Past {
 }
 
 interface Question extends Pick<Finding, "watcher" | "asset">, Pick<Past, "acceptedRatio"> {
-  /** What trips on the asset's price with the mode `act`, and whether a leap upwards is among it. */
+  /** What trips on the asset's price with the mode `act`. */
   readonly acting: readonly Finding[];
   readonly isLeap: boolean;
   readonly jump: PriceJump | undefined;
@@ -120,9 +121,11 @@ export class PriceVerdicts {
       .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one))
       .filter((one) => !isWayBack(one, known, subject));
     const acting = trips.filter(({ mode }) => mode === "act");
-    const isLeap = acting.some(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
 
     let jump = followPrice(known, acting, subject);
+    const isLeap =
+      (jump !== undefined && isLeaping(jump, subject)) ||
+      acting.some(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
     if (jump?.isOver === false)
       jump = tryToEnd(isLeap ? jump : followMarket(jump, subject), past.acceptedAt, subject);
     if (jump !== undefined && jump !== stored) this.#jumps.put(new Map([[keyOf(asset), jump]]));

@@ -196,6 +196,37 @@ describe("A jump of a price, under the drafted modes", function () {
       expectThroughout((await run(pool, lag + 50)).slice(lag + 1), "too high");
     });
 
+  for (const again of [10, 90])
+    it(`L6 is held as a pump again when it is repeated in minute ${again}`, async () => {
+      const market: Path = (minute) => (minute >= again ? 295 : minute >= 0 && minute < 3 ? 300 : 100);
+      const pool = aCollapse(2, market, (minute) => deep(market(minute)));
+      pool.prices[ASSET] = market;
+
+      expectThroughout((await run(pool, again + 50)).slice(again + 1), "too high");
+    });
+
+  it("L6 is none if it corrects a second, smaller fault of an asset without sources", async () => {
+    const pool = aCollapse(0, steady(100), () => []);
+    pool.prices[ASSET] = (minute) => [5, 100, 40][Math.floor(minute / 20)] ?? 100;
+
+    expectThroughout((await run(pool, 90)).slice(66), "right");
+  });
+
+  it("L6 is over with its correction, although it began at a false low", async () => {
+    const pool = aCollapse(2, steady(100), () => deep(100));
+    pool.prices[ASSET] = (minute) => [40, 300][Math.floor(minute / 10)] ?? 100;
+
+    expectThroughout((await run(pool, 90)).slice(26), "right");
+  });
+
+  it("L6 stays confirmed when the readings that have shown it are thinned out", async () => {
+    const market = step(100, 5);
+    const pool = aCollapse(2, market, (minute) => (minute < 15 ? deep(market(minute)) : []));
+    pool.prices[ASSET] = step(100, 4);
+
+    expect((await run(pool, 300)).slice(20)).not.to.include("too low");
+  });
+
   for (const lag of [0, 30])
     it(`L6 is real if exchanges show it for 20 minutes, and the feed follows after ${lag} and slowly recovers`, async () => {
       const market: Path = (minute) => (minute < 0 ? 100 : Math.min(9, 5 + minute / 30));
