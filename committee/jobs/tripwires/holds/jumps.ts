@@ -4,7 +4,7 @@
 import type { Hex } from "../../../lib/hex.ts";
 import type { Seen } from "../readings.ts";
 import { anyPriceJump, dropSpikes, held, lasting, marketOf, priceOf } from "../rules.ts";
-import type { Trip } from "../rules.ts";
+import type { Reading, Trip } from "../rules.ts";
 import { agree } from "../sources.ts";
 import type { Counted } from "../sources.ts";
 import type { Finding, Watcher } from "../watcher.ts";
@@ -14,6 +14,10 @@ export interface PriceJump {
   readonly trusted: number;
   /** When sound sources last moved it. */
   readonly provenAt: number;
+  /** The pool's highest price in the day before the first jump. Only a leap above it is a pump. */
+  readonly ceiling: number;
+  /** A pump moves the market too, so until then no source moves the trusted price. */
+  readonly pumpUntil: number;
   /** The pool's prices of all its assets before the jump, and their time. */
   readonly before: Readonly<Record<Hex, number>>;
   readonly at: number;
@@ -52,25 +56,19 @@ const readPrices = (watcher: Watcher, time: number): PriceJump["before"] =>
 const readBefore = ({ evidence }: Trip, subject: Subject): readonly Seen[] =>
   readSeries(subject).filter(({ at }) => at <= (evidence[1]?.at ?? 0));
 
-/** The market's lowest price in the hour before a leap, or 0. A feed follows a pump late, so its last price proves nothing. */
-function readStandingMarket(trip: Trip, subject: Subject): number {
-  const limits = subject.watcher.plan.limitsOf(subject.asset);
-  const hour = lasting(readBefore(trip, subject), limits.jumpSeconds, limits);
+function findCeiling(trip: Trip, subject: Subject): number {
+  const factor = 1 + subject.watcher.plan.limitsOf(subject.asset).priceJumpBps / 100_00;
 
-  return hour.length > 0 ? Math.min(...hour.map((one) => marketOf(one, limits) || 0)) : 0;
+  return Math.max(...dropSpikes(readBefore(trip, subject), priceOf, factor).map(({ price = 0 }) => price));
 }
 
-/** Whether the rule on jumps trips on a correction: to the trusted price, or to about one that pool or market had before. */
-export function isWayBack(finding: Finding, jump: PriceJump | undefined, subject: Subject): boolean {
-  const { trip } = finding;
-  if (!isOfPrice(finding)) return false;
-  if (jump !== undefined) return !isAway(trip.found, jump.trusted);
+/** Whether a jump goes well above the ceiling, and above where the market has stood for an hour. A feed follows a pump late. */
+function isPump(trip: Trip, ceiling: number, subject: Subject): boolean {
+  const limits = subject.watcher.plan.limitsOf(subject.asset);
+  const hour = lasting(readBefore(trip, subject), limits.jumpSeconds, limits);
+  const market = hour.length > 0 ? Math.min(...hour.map((one) => marketOf(one, limits) || 0)) : 0;
 
-  const { priceJumpBps, gapBps } = subject.watcher.plan.limitsOf(subject.asset);
-  const earlier = dropSpikes(readBefore(trip, subject), priceOf, 1 + priceJumpBps / 100_00);
-  const highest = Math.max(readStandingMarket(trip, subject), ...earlier.map(({ price = 0 }) => price));
-
-  return trip.found > trip.expected && trip.found * (1 - gapBps / 100_00) < highest;
+  return trip.found > trip.expected && trip.found * (1 - limits.gapBps / 100_00) >= Math.max(ceiling, market);
 }
 
 /**
@@ -108,45 +106,59 @@ export function readSoundMarket(reading: Seen, jump: PriceJump, subject: Subject
   return marketOf({ price: jump.trusted, others }, subject.watcher.plan.limitsOf(subject.asset));
 }
 
-/** The jump after one more reading. After one that is over, any jump away from its trusted price opens the next. */
+/** A jump is a collapse or a pump. After an earlier one, its rule may take it for a return, and not trip. */
+function openJump(
+  ended: PriceJump | undefined,
+  acting: readonly Finding[],
+  subject: Subject,
+): PriceJump | undefined {
+  const series = readSeries(subject);
+  const since = series.filter(({ at }) => at >= (ended?.movedAt ?? Infinity));
+  const limits = subject.watcher.plan.limitsOf(subject.asset);
+  const trip = ended ? anyPriceJump(since, limits) : acting.find(isOfPrice)?.trip;
+  if (!trip) return undefined;
+
+  const ceiling = ended?.ceiling ?? findCeiling(trip, subject);
+  if (trip.found > trip.expected && !isPump(trip, ceiling, subject)) return undefined;
+
+  const at = trip.evidence[0]?.at ?? 0;
+
+  return {
+    trusted: trip.expected,
+    provenAt: 0,
+    ceiling,
+    pumpUntil: 0,
+    before: readPrices(subject.watcher, at),
+    at,
+    level: trip.found,
+    movedAt: series.at(-1)?.at ?? 0,
+    isOver: false,
+  };
+}
+
+/** The jump after one more reading of the pool's price. */
 export function followPrice(
   known: PriceJump | undefined,
   acting: readonly Finding[],
   subject: Subject,
 ): PriceJump | undefined {
-  const series = readSeries(subject);
-  const { at: movedAt = 0, price: level = NaN } = series.at(-1) ?? {};
+  let jump = known?.isOver === false ? known : openJump(known, acting, subject);
+  if (jump === undefined) return known;
 
-  if (known?.isOver === false)
-    return isAway(level, known.level) || isAway(known.level, level) ? { ...known, level, movedAt } : known;
+  const series = readSeries(subject);
+  const { at = 0, price = NaN } = series.at(-1) ?? {};
+  if (isAway(price, jump.level) || isAway(jump.level, price)) jump = { ...jump, level: price, movedAt: at };
 
   const limits = subject.watcher.plan.limitsOf(subject.asset);
-  const since = series.filter(({ at }) => at >= (known?.movedAt ?? Infinity));
-  const trip = known ? anyPriceJump(since, limits) : acting.find(isOfPrice)?.trip;
-  if (!trip || (known && !isAway(trip.found, known.trusted))) return known;
+  const trip = anyPriceJump(series, limits);
+  const isNewPump = at >= jump.pumpUntil && trip !== null && isPump(trip, jump.ceiling, subject);
 
-  const at = trip.evidence[0]?.at ?? 0;
-  const before = readPrices(subject.watcher, at);
-
-  return {
-    trusted: trip.expected,
-    provenAt: 0,
-
-    before,
-    at,
-    level,
-    movedAt,
-    isOver: false,
-  };
+  return isNewPump ? { ...jump, pumpUntil: at + limits.jumpSeconds } : jump;
 }
 
-/** Whether the price has leapt upwards within the hour. The rule takes a second pump for a rebound, so it is no guide. */
-export function isLeaping({ isOver, trusted }: PriceJump, subject: Subject): boolean {
-  const trip = anyPriceJump(readSeries(subject), subject.watcher.plan.limitsOf(subject.asset));
-  if (isOver || trip === null || trip.found < Math.max(trip.expected, trusted)) return false;
-
-  return isAway(trip.found, trusted) && !isNear(trip.found, readStandingMarket(trip, subject), subject);
-}
+/** Whether the price is still up in the first hour of a pump. */
+export const isPumped = (jump: PriceJump, { at, price = NaN }: Reading): boolean =>
+  !jump.isOver && at < jump.pumpUntil && price > jump.ceiling && isAway(price, jump.trusted);
 
 /**
  * Moves the trusted price only as far as sound sources have gone for a while, since an exchange can be pushed for a
@@ -166,7 +178,7 @@ export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
     .map((_, place) => lasting(markets.slice(0, place + 1), limits.lagSeconds, limits))
     .findLast((one) => one.length > 0 && one.every(({ price }) => price > 0));
   const provenAt = window?.at(-1)?.at ?? 0;
-  if (window === undefined || provenAt <= jump.provenAt) return jump;
+  if (window === undefined || provenAt <= Math.max(jump.provenAt, jump.pumpUntil)) return jump;
 
   const prices = window.map(({ price }) => price);
   const trusted = Math.min(Math.max(jump.trusted, Math.min(...prices)), Math.max(...prices));

@@ -17,9 +17,8 @@ import {
   followMarket,
   followPrice,
   isAway,
-  isLeaping,
+  isPumped,
   isRemembered,
-  isWayBack,
   readSoundMarket,
   tryToEnd,
 } from "./jumps.ts";
@@ -42,6 +41,7 @@ export interface Past {
 interface Question extends Pick<Finding, "watcher" | "asset">, Pick<Past, "acceptedRatio"> {
   /** What trips on the asset's price with the mode `act`. */
   readonly acting: readonly Finding[];
+  /** Whether the price, or the value of a market's shares, is pumped. */
   readonly isLeap: boolean;
   readonly jump: PriceJump | undefined;
 }
@@ -110,26 +110,23 @@ export class PriceVerdicts {
 
   judge(watcher: Watcher, asset: Hex, findings: readonly Finding[], past: Past): Verdict {
     const subject = { watcher, asset };
-    const now = watcher.seriesOf(asset, "price-gap").at(-1)?.at ?? 0;
+    const last = watcher.seriesOf(asset, "price-gap").at(-1) ?? { at: 0 };
     const stored = this.#jumps.all.get(keyOf(asset));
     const isActing = watcher.plan.modeOf(asset, "price-jump") === "act";
-    const known = isActing && stored && isRemembered(stored, now) ? stored : undefined;
+    const known = isActing && stored && isRemembered(stored, last.at) ? stored : undefined;
 
     // A feed that a bound holds back proves nothing about the pool's price.
     const trips = findings
       .filter((one) => one.asset === asset && (isGapRule(one.rule) || one.rule === "price-jump"))
-      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one))
-      .filter((one) => !isWayBack(one, known, subject));
+      .filter((one) => one.trip.isOfRawPrice !== true && !past.isAccepted(one));
     const acting = trips.filter(({ mode }) => mode === "act");
 
     let jump = followPrice(known, acting, subject);
-    const isLeap =
-      (jump !== undefined && isLeaping(jump, subject)) ||
-      acting.some(({ rule, trip }) => rule === "price-jump" && trip.found > trip.expected);
-    if (jump?.isOver === false)
-      jump = tryToEnd(isLeap ? jump : followMarket(jump, subject), past.acceptedAt, subject);
+    if (jump?.isOver === false) jump = tryToEnd(followMarket(jump, subject), past.acceptedAt, subject);
     if (jump !== undefined && jump !== stored) this.#jumps.put(new Map([[keyOf(asset), jump]]));
 
+    const isLeap =
+      (jump !== undefined && isPumped(jump, last)) || acting.some(({ trip }) => trip.market !== undefined);
     const question = { ...subject, acting, isLeap, jump, acceptedRatio: past.acceptedRatio };
     const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
 

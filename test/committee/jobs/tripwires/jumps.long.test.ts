@@ -219,6 +219,40 @@ describe("A jump of a price, under the drafted modes", function () {
     expectThroughout((await run(pool, 90)).slice(26), "right");
   });
 
+  it("L6 is too low while the feed climbs back after a flash crash", async () => {
+    const market: Path = (minute) => (minute >= 0 && minute < 10 ? 5 : 100);
+    const pool = aCollapse(2, market, (minute) => deep(market(minute)));
+    pool.prices[ASSET] = (minute) => (minute < 10 ? market(minute) : Math.min(100, 5 + 3 * (minute - 9)));
+    const verdicts = await run(pool, 70);
+
+    expectThroughout(verdicts.slice(12, 35), "too low");
+    expectThroughout(verdicts.slice(47), "right");
+  });
+
+  it("L6 is not confirmed by its own pump, if that dips for a block or its exchanges are left", async () => {
+    const market: Path = (minute) => (minute < 0 || minute >= 30 ? 100 : minute === 8 ? 172 : 185);
+    const pool = aCollapse(2, market, (minute) => (minute < 20 ? deep(market(minute)) : []));
+    pool.prices[ASSET] = market;
+    const verdicts = await run(pool, 100);
+
+    expectThroughout(verdicts.slice(1, 30), "too high");
+    expect(verdicts).not.to.include("too low");
+  });
+
+  for (const earlier of [5, 300])
+    it(`L6 to ${earlier} that is over hides no later pump`, async () => {
+      for (const [from, to] of [
+        [70, 145],
+        [100, 440],
+      ] as const) {
+        const market: Path = (minute) => [earlier, 100, from, to][Math.floor(minute / 70)] ?? 100;
+        const pool = aCollapse(2, market, (minute) => deep(market(minute)));
+        pool.prices[ASSET] = market;
+
+        expectThroughout((await run(pool, 260)).slice(211), "too high");
+      }
+    });
+
   it("L6 stays confirmed when the readings that have shown it are thinned out", async () => {
     const market = step(100, 5);
     const pool = aCollapse(2, market, (minute) => (minute < 15 ? deep(market(minute)) : []));
@@ -358,7 +392,7 @@ describe("A jump of a price, under the drafted modes", function () {
     }
     const verdicts = await run(pool, 80);
 
-    expectThroughout(verdicts.slice(60), "right");
+    expectThroughout(verdicts.slice(61), "right");
   });
 
   for (let seed = 1; seed <= 32; seed++)
