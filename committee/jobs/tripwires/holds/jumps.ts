@@ -14,9 +14,9 @@ export interface PriceJump {
   readonly trusted: number;
   /** When sound sources last moved it. */
   readonly provenAt: number;
-  /** The pool's highest price in the day before the first jump. Only a leap above it is a pump. */
+  /** The pool's highest price in the day before the jump, but for earlier pumps. Only a leap above it is a pump. */
   readonly ceiling: number;
-  /** A pump moves the market too, so until then no source moves the trusted price. */
+  /** A pump moves the market too, so until then no price above the ceiling proves anything. */
   readonly pumpUntil: number;
   /** The pool's prices of all its assets before the jump, and their time. */
   readonly before: Readonly<Record<Hex, number>>;
@@ -45,6 +45,9 @@ const readSeries = ({ watcher, asset }: Subject): readonly Seen[] => watcher.ser
 const isNear = (price: number, other: number, { watcher, asset }: Subject): boolean =>
   Math.abs(price / other - 1) < watcher.plan.limitsOf(asset).gapBps / 100_00;
 
+const isWellAbove = (price: number, other: number, subject: Subject): boolean =>
+  price > other && !isNear(price, other, subject);
+
 const findReading = (subject: Subject, time: number): Seen | undefined =>
   readSeries(subject).findLast(({ at, price }) => at <= time && price !== undefined);
 
@@ -68,7 +71,7 @@ function isPump(trip: Trip, ceiling: number, subject: Subject): boolean {
   const hour = lasting(readBefore(trip, subject), limits.jumpSeconds, limits);
   const market = hour.length > 0 ? Math.min(...hour.map((one) => marketOf(one, limits) || 0)) : 0;
 
-  return trip.found > trip.expected && trip.found * (1 - limits.gapBps / 100_00) >= Math.max(ceiling, market);
+  return trip.found > trip.expected && isWellAbove(trip.found, Math.max(ceiling, market), subject);
 }
 
 /**
@@ -118,7 +121,7 @@ function openJump(
   const trip = ended ? anyPriceJump(since, limits) : acting.find(isOfPrice)?.trip;
   if (!trip) return undefined;
 
-  const ceiling = ended?.ceiling ?? findCeiling(trip, subject);
+  const ceiling = Math.min(findCeiling(trip, subject), ended?.ceiling ?? Infinity);
   if (trip.found > trip.expected && !isPump(trip, ceiling, subject)) return undefined;
 
   const at = trip.evidence[0]?.at ?? 0;
@@ -156,9 +159,9 @@ export function followPrice(
   return isNewPump ? { ...jump, pumpUntil: at + limits.jumpSeconds } : jump;
 }
 
-/** Whether the price is still up in the first hour of a pump. */
-export const isPumped = (jump: PriceJump, { at, price = NaN }: Reading): boolean =>
-  !jump.isOver && at < jump.pumpUntil && price > jump.ceiling && isAway(price, jump.trusted);
+/** Whether a price, of the pool or of the market, is part of a pump. */
+export const isPumped = (jump: PriceJump, { at, price = NaN }: Reading, subject: Subject): boolean =>
+  !jump.isOver && at < jump.pumpUntil && isWellAbove(price, jump.ceiling, subject);
 
 /**
  * Moves the trusted price only as far as sound sources have gone for a while, since an exchange can be pushed for a
@@ -176,9 +179,11 @@ export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
 
   const window = markets
     .map((_, place) => lasting(markets.slice(0, place + 1), limits.lagSeconds, limits))
-    .findLast((one) => one.length > 0 && one.every(({ price }) => price > 0));
+    .findLast(
+      (one) => one.length > 0 && one.every((market) => market.price > 0 && !isPumped(jump, market, subject)),
+    );
   const provenAt = window?.at(-1)?.at ?? 0;
-  if (window === undefined || provenAt <= Math.max(jump.provenAt, jump.pumpUntil)) return jump;
+  if (window === undefined || provenAt <= jump.provenAt) return jump;
 
   const prices = window.map(({ price }) => price);
   const trusted = Math.min(Math.max(jump.trusted, Math.min(...prices)), Math.max(...prices));

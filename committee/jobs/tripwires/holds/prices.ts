@@ -126,7 +126,8 @@ export class PriceVerdicts {
     if (jump !== undefined && jump !== stored) this.#jumps.put(new Map([[keyOf(asset), jump]]));
 
     const isLeap =
-      (jump !== undefined && isPumped(jump, last)) || acting.some(({ trip }) => trip.market !== undefined);
+      (jump !== undefined && isPumped(jump, last, subject)) ||
+      acting.some(({ trip }) => trip.market !== undefined);
     const question = { ...subject, acting, isLeap, jump, acceptedRatio: past.acceptedRatio };
     const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
 
@@ -184,6 +185,7 @@ export class PriceVerdicts {
     // The trusted price may be wrong too. It is proof only for an asset that no source has judged since the jump.
     const isUnjudged = jump && series.every((one) => one.at < jump.at || Number.isNaN(marketOf(one, limits)));
     const isProven = (one: Seen): boolean =>
+      !(jump && isPumped(jump, one, question)) &&
       agrees(one, isUnjudged ? jump.trusted : marketOf(one, limits)) &&
       (jump?.isOver !== false || agrees(one, readSoundMarket(one, jump, question) || jump.trusted));
 

@@ -214,7 +214,7 @@ describe("A jump of a price, under the drafted modes", function () {
 
   it("L6 is over with its correction, although it began at a false low", async () => {
     const pool = aCollapse(2, steady(100), () => deep(100));
-    pool.prices[ASSET] = (minute) => [40, 300][Math.floor(minute / 10)] ?? 100;
+    pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : ([40, 300][Math.floor(minute / 10)] ?? 100.5));
 
     expectThroughout((await run(pool, 90)).slice(26), "right");
   });
@@ -230,13 +230,29 @@ describe("A jump of a price, under the drafted modes", function () {
   });
 
   it("L6 is not confirmed by its own pump, if that dips for a block or its exchanges are left", async () => {
-    const market: Path = (minute) => (minute < 0 || minute >= 30 ? 100 : minute === 8 ? 172 : 185);
+    const market: Path = (minute) => (minute < 0 || minute >= 30 ? 100 : minute === 8 ? 148 : 185);
     const pool = aCollapse(2, market, (minute) => (minute < 20 ? deep(market(minute)) : []));
     pool.prices[ASSET] = market;
     const verdicts = await run(pool, 100);
 
     expectThroughout(verdicts.slice(1, 30), "too high");
     expect(verdicts).not.to.include("too low");
+  });
+
+  it("L6 is a real collapse if exchanges confirm it within the hour of a pump, and are then emptied", async () => {
+    const market: Path = (minute) => (minute < 0 ? 100 : minute < 10 ? 300 : 5);
+    const pool = aCollapse(2, market, (minute) => (minute < 45 ? deep(market(minute)) : []));
+    pool.prices[ASSET] = market;
+
+    expect(await run(pool, 120)).not.to.include("too low");
+  });
+
+  it("L6 that is over hides no pump to a price that is older than a day", async () => {
+    const market: Path = (minute) => (minute < -1_200 ? 100 : minute < 480 ? 50 : 105);
+    const pool = aCollapse(2, market, (minute) => deep(market(minute)));
+    pool.prices[ASSET] = (minute) => (minute >= 0 && minute < 10 ? 2 : market(minute));
+
+    expectThroughout((await run(pool, 520)).slice(481), "too high");
   });
 
   for (const earlier of [5, 300])
@@ -392,7 +408,7 @@ describe("A jump of a price, under the drafted modes", function () {
     }
     const verdicts = await run(pool, 80);
 
-    expectThroughout(verdicts.slice(61), "right");
+    expectThroughout(verdicts.slice(66), "right");
   });
 
   for (let seed = 1; seed <= 32; seed++)
