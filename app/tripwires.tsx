@@ -200,7 +200,7 @@ export function Tripwires({ tripwires }: Props) {
       {blind.length > 0 && (
         <p class="trouble">
           <strong>Blind: {blind.join(", ")}.</strong> No independent price is compared with the pool's own, so
-          a wrong feed would not be noticed.
+          a wrong feed may go unnoticed.
         </p>
       )}
       {[...problems, ...unweighed, ...faults].map((sentence) => (

@@ -29,7 +29,7 @@ interface Source {
 
 /** One thing that was checked; `isFine` is null where it could not be. */
 export interface OrderStep {
-  readonly step: "order" | "reason" | "readings" | "rule" | "depth" | "terms";
+  readonly step: "order" | "reason" | "readings" | "rule" | "depth" | "carried" | "terms";
   readonly market: Hex;
   readonly name: null;
   readonly isFine: boolean | null;
@@ -115,19 +115,22 @@ export async function verifyOrder(order: string, source: Source): Promise<readon
   const evidence = evidenceIn(found.reason);
   if (evidence === null)
     return refuse(`${found.text} It has no tripwire's evidence, so nothing can be computed again.`);
-  const fault = faultOfReason(found, evidence, source.chainId);
+  const { pool, asset, carriedTo } = evidence;
+  const fault = faultOfReason(found, { pool, asset: carriedTo ?? asset }, source.chainId);
   const { name, differences } = await readAgain(evidence, source);
   const blocks = evidence.readings.map(({ block }) => block).join(", ");
   const trip = tripOf(evidence);
   const verdict =
     trip === null ? "The rule does not trip on them." : sentenceOf(evidence.tripwire, name, trip);
   const depth = stepOf("depth", null, "Each signer measured by itself that the cited DEX pools were deep.");
+  const carried = `Each signer measured by itself that this market's asset has the same gap, by DEX pools that pay in ${name}.`;
+  const subject = carriedTo === undefined ? "this market's asset" : name;
   return [
     stepOf("order", true, found.text),
     stepOf(
       "reason",
       fault === null,
-      fault ?? `The order binds the evidence of ${evidence.tripwire} on this market's asset.`,
+      fault ?? `The order binds the evidence of ${evidence.tripwire} on ${subject}.`,
     ),
     stepOf(
       "readings",
@@ -136,6 +139,7 @@ export async function verifyOrder(order: string, source: Source): Promise<readon
     ),
     stepOf("rule", trip !== null, `${verdict}${ownThresholds(evidence)}`),
     ...(evidence.sources.exchanges.length > 0 ? [depth] : []),
+    ...(carriedTo === undefined ? [] : [stepOf("carried", null, carried)]),
   ];
 }
 

@@ -91,7 +91,7 @@ async function diagnoseAsset(watched: WatchedState, watcher: Watcher, doctor: Ex
       : null;
     return trueOf([
       `${secondPrices} reference price(s), ${hasBacking ? "a" : "no"} backing.`,
-      isBlind && "It is blind: no rule would see a wrong feed.",
+      isBlind && "It is blind: a wrong feed may go unnoticed.",
       ...faults,
       actsOnGaps && secondPrices === 1 && "Whoever moves that one source can freeze the market: name three.",
       actsOnGaps && secondPrices === 2 && "One wrong source of two hides a wrong price: name a third.",

@@ -45,6 +45,8 @@ const evidenceSchema = z.strictObject({
   tripwire: z.enum(RULE_NAMES),
   pool: address,
   asset: address,
+  /** Set where the order is for this asset, which trades for the mispriced one and has no independent source. */
+  carriedTo: address.optional(),
   sources: sourcesSchema,
   lentFeed: address.optional(),
   uniswapV4: z.strictObject({ positionManager: address, stateView: address }).optional(),
@@ -72,7 +74,9 @@ const CITED: Readonly<Record<RuleName, readonly (keyof Cited)[]>> = {
 };
 
 /** Members with the same sources who trip at the same block write the same text. */
-export function reasonOf({ watcher: { plan, survey }, asset, rule, trip }: Finding): string {
+export function reasonOf(finding: Finding): string {
+  const { watcher, asset, rule, trip } = finding.cause ?? finding;
+  const { plan, survey } = watcher;
   const readings = trip.evidence.map(({ others = [], ...seen }) => {
     const all = {
       ...seen,
@@ -95,6 +99,7 @@ export function reasonOf({ watcher: { plan, survey }, asset, rule, trip }: Findi
     tripwire: rule,
     pool: plan.pool,
     asset,
+    carriedTo: finding.cause && finding.asset,
     sources: { feeds: named(true), exchanges: named(false), ...backing },
     lentFeed: survey.lentFeed,
     uniswapV4: plan.uniswapV4,

@@ -253,12 +253,14 @@ export class Freezer {
     }
 
     const evidence = evidenceIn(reason);
-    if (evidence?.pool !== watcher.plan.pool || evidence.asset !== asset || tripOf(evidence) === null)
+    const subject = evidence?.carriedTo ?? evidence?.asset;
+    if (evidence?.pool !== watcher.plan.pool || subject !== asset || tripOf(evidence) === null)
       return ["Its reason is no evidence against this asset."];
     // Padding would make the transaction too large to send.
     if (/\s/.test(reason) || reason.length > 2 * JSON.stringify(evidence).length)
       return ["Its reason is padded."];
-    if (findings.every(({ rule }) => rule !== evidence.tripwire))
+    const causes = findings.map((ground) => ("cause" in ground ? ground.cause : ground));
+    if (!causes.some((one) => one.asset === evidence.asset && one.rule === evidence.tripwire))
       return [`The rule ${evidence.tripwire} does not ask for a freeze on this node.`];
     const faults = checkTerms(evidence.readings.at(-1)?.at ?? 0);
     return faults.length > 0

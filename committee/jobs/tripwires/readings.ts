@@ -1,4 +1,5 @@
 import type { Hex } from "../../lib/hex.ts";
+import { carryGaps } from "./carried-gaps.ts";
 import type { Figures, Look } from "./look.ts";
 import type { WatchPlan } from "./plans.ts";
 import type { Reading } from "./rules.ts";
@@ -16,6 +17,8 @@ export interface Seen extends Reading {
   readonly isLost?: true;
   /** Set where the price of these paying assets or feeds would explain the gap as well. */
   readonly rivals?: readonly Hex[];
+  /** Set where the gap shows only at the market's price of this paying asset. */
+  readonly carriedFrom?: Hex;
 }
 
 /** The stand-in may be the very feed that a bound holds back. It would make the bounded price look wrong (W1). */
@@ -38,9 +41,8 @@ export function readingsOf(
       .map((said) => ({ ...said, ...trust.knownOf(asset, said, when.at) }))
       .filter((said) => !repeatsRawPrice(said, rawPrice)),
   });
-  const judgements = judgeSources(
-    new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)])),
-  );
+  const trusted = new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)]));
+  const judgements = carryGaps(judgeSources(trusted), trusted);
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
     const { price, rawPrice = NaN, supply, escrow, backing, cash, markets } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);
@@ -62,7 +64,7 @@ export function readingsOf(
         supplied: rounded(one.supplied),
       }))
       .filter((one) => one.price * one.rate > 0 && one.supplied >= 0);
-    const { counted, isLost, rivals } = judgements.get(asset) as Judgement;
+    const { counted, isLost, rivals, carriedFrom } = judgements.get(asset) as Judgement;
 
     return {
       ...when,
@@ -70,6 +72,7 @@ export function readingsOf(
       ...(valued.length > 0 && { markets: valued }),
       ...(isLost && { isLost }),
       ...(rivals.length > 0 && { rivals }),
+      ...(carriedFrom && { carriedFrom }),
       ...Object.fromEntries(known.map(([name, value]) => [name, rounded(value)])),
     };
   };

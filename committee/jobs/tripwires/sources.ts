@@ -78,6 +78,8 @@ export interface Judgement {
   readonly isNearLeader: boolean | undefined;
   /** Whether those bounds are all that shows a gap. */
   readonly isJudgedByLeader: boolean;
+  /** Set where the counted exchanges pay in this asset, and are converted at its market price (`carryGaps`). */
+  readonly carriedFrom?: Hex;
 }
 
 /** Interest and discounts keep a claim on a coin within this factor of the coin's price for years. */
@@ -91,7 +93,7 @@ export const agree = (a: number, b: number): boolean => Math.abs(a - b) <= AGREE
 /** Nine digits say enough, and are the same on every machine. */
 export const rounded = (value: number): number => Number(value.toPrecision(9));
 
-const roundedSource = ({ source, price, depthUsd, range }: Counted): Counted => ({
+export const roundedSource = ({ source, price, depthUsd, range }: Counted): Counted => ({
   source,
   price: rounded(price),
   depthUsd,
@@ -240,7 +242,7 @@ function comparisonsOf(
 }
 
 /** What a source is worth by itself. */
-function voiceOf(said: Said & Known, { minDepthUsd }: Thresholds): Voice {
+export function voiceOf(said: Said & Known, { minDepthUsd }: Thresholds): Voice {
   const { source, kind, depthUsd } = said;
   const without = (flaw: Flaw): Voice => ({ said, flaw, counted: null });
   if (said.isOwn) return without("own");
@@ -267,7 +269,7 @@ function voiceOf(said: Said & Known, { minDepthUsd }: Thresholds): Voice {
   return { said, flaw, counted: { source, price, depthUsd, range: rangeOf(low, high) } };
 }
 
-const rangeOf = (low: number, high: number) => [low, high === Infinity ? null : high] as const;
+export const rangeOf = (low: number, high: number): NonNullable<Counted["range"]> => [low, high === Infinity ? null : high];
 
 /**
  * The market's price of a paying asset, as a multiple of the lending pool's. Pools that trade it for the judged asset have no

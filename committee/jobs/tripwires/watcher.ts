@@ -1,15 +1,15 @@
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Hex } from "../../lib/hex.ts";
-import { trueOf } from "../../lib/words.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { pastBlock } from "../../chain/rounds.ts";
 import { Past } from "../../pool/past.ts";
 import { NO_STORE } from "../../pool/store.ts";
 import type { NoteStore } from "../../pool/store.ts";
-import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { NewsByAsset } from "./bounds.ts";
-import { LEAST_MOVED_USD, LEAST_REFERENCES, findCaution } from "./caution.ts";
-import { findEarlyGap, leastGapOf } from "./gap-limits.ts";
+import { findCaution } from "./caution.ts";
+import { describeCoverage, hasLostSources, isBlind, isFreezeOfPool, rulesOn } from "./coverage.ts";
+import type { Sight } from "./coverage.ts";
+import { leastGapOf } from "./gap-limits.ts";
 import { History, PER_DOUBLING } from "./history.ts";
 import type { Kept } from "./history.ts";
 import { look } from "./look.ts";
@@ -54,10 +54,9 @@ export interface Finding {
   readonly rivals: readonly string[];
   /** Why a cautious node only alerts, although the rule is set to `act`. */
   readonly caution?: string;
+  /** Of a gap that is carried over from a paying asset: the trip of that asset, which is the evidence for both. */
+  readonly cause?: Finding;
 }
-
-/** A look may trail the chain by so long. An early doubt waits for it, because that look may be the one that trips. */
-const LOOK_SECONDS = 120;
 
 /**
  * Follows one lending pool block by block, and says which rules trip.
@@ -130,32 +129,9 @@ export class Watcher {
   }
 
   findings(): readonly Finding[] {
-    return this.survey.assets.flatMap(({ asset, name }) => {
-      const limits = this.plan.limitsOf(asset);
-      const [all, settled] = [this.seriesOf(asset, "backing-short"), this.seriesOf(asset, "price-gap")];
-      return RULE_NAMES.flatMap((rule) => {
-        const mode = this.plan.modeOf(asset, rule);
-        if (mode === "off") return [];
+    const all = this.survey.assets.flatMap((watched) => this.#listTrips(watched));
 
-        const series = PRICE_RULES.includes(rule) ? settled : all;
-        const trip = RULES[rule](series, limits) ?? judgeRawPrice(rule, series, limits);
-        if (trip === null) return [];
-
-        const rivals = GAP_RULES.includes(rule) ? this.#nameRivals(trip) : [];
-        const caution = mode === "act" ? this.#findCaution(asset, rule, trip) : null;
-        const found = {
-          watcher: this,
-          asset,
-          name,
-          rule,
-          trip,
-          rivals,
-          ...(caution !== null && { caution }),
-        };
-
-        return { ...found, mode: rivals.length > 0 || caution !== null ? "alert" : mode };
-      });
-    });
+    return all.map((finding) => addCause(finding, all));
   }
 
   /** The feeds and adapters behind the pool's price of an asset. */
@@ -218,21 +194,12 @@ export class Watcher {
 
   /** Whether no rule can tell now that the pool's price of an asset is wrong. */
   isBlind(asset: Hex): boolean {
-    return (
-      this.#isOff(asset) ||
-      this.#history.kept.at(-1)?.isSettling !== false ||
-      this.#judgements.get(asset)?.isBlind !== false
-    );
+    return isBlind(asset, this.#sight);
   }
 
   /** Whether an asset has named sources, and they judge less now than they do when they work. */
   hasLostSources(asset: Hex): boolean {
-    const { feeds, exchanges } = this.plan.sourcesOf(asset);
-    const judgement = this.#judgements.get(asset);
-    const areWorking = judgement !== undefined && judgement.flaws.size > 0 && !judgement.isLost;
-    const isJudging = this.#history.kept.at(-1)?.isSettling === false && !this.#isOff(asset);
-
-    return feeds.length + exchanges.length > 0 && !(isJudging && areWorking);
+    return hasLostSources(asset, this.#sight);
   }
 
   /** The named sources of an asset that can never count, a sentence each. */
@@ -246,70 +213,44 @@ export class Watcher {
 
   /** What the rules can see of each asset at the newest block, and what they cannot. `now` is the chain's time, if that is later. */
   coverage(now = 0): readonly WatchedState[] {
-    const last = this.#history.kept.at(-1);
-    return this.survey.assets.map((watched) => {
-      const { asset, name, backing, escrow, supply } = watched;
-      const seen = last?.readings.get(asset);
-      const watchedSeconds = Math.max(now - LOOK_SECONDS, seen?.at ?? 0) - this.#openedAt;
-      const earlyGap =
-        seen &&
-        !last?.isSettling &&
-        findEarlyGap(seen, watchedSeconds, this.plan.limitsOf(asset), this.#rulesOn(asset));
-      const flaws = [...(this.#judgements.get(asset)?.flaws ?? [])];
-      const isUnread = (gauge: unknown, figure: number | undefined) =>
-        gauge !== undefined && figure === undefined;
-      const faults = trueOf([
-        last?.isSettling === true && "The sequencer is down or has just come back, so prices are not judged.",
-        seen?.price === undefined && "The pool has no price for it.",
-        (seen?.markets?.length ?? 0) < (watched.shares?.length ?? 0) &&
-          "The value of its market's shares cannot be read.",
-        isUnread(watched.cash, seen?.cash) &&
-          "The pool's cash in it cannot be read, so its outflow is not seen.",
-        isUnread(supply, seen?.supply) && "Its supply cannot be read.",
-        (isUnread(backing, seen?.backing) || isUnread(escrow, seen?.escrow)) &&
-          "Its backing is stale or cannot be read.",
-        !this.#trust.isTraced(asset) &&
-          "The endpoint did not run the pool's oracle, so only known adapters were searched for the named sources.",
-        ...(this.bounds.get(asset) ?? []).map(({ sentence }) => sentence),
-        ...watched.faults,
-        ...flaws.map(([source, flaw]) => {
-          if (flaw !== "thin") return flaw !== null && flawInWords(flaw, source);
-          const depths = [
-            this.#trust.depthOf(asset, source, seen?.at ?? 0),
-            this.plan.minDepthOf(asset),
-          ] as const;
-          return this.#trust.failureOf(asset, source) ?? flawInWords(flaw, source, depths);
-        }),
-      ]);
-      const secondPrices = flaws.filter(([, flaw]) => flaw === null || flaw === "shallow").length;
-      return {
-        pool: this.plan.pool,
-        asset,
-        name,
-        secondPrices,
-        hasBacking: (seen?.backing ?? seen?.escrow) !== undefined,
-        isSupplyWatched: seen?.supply !== undefined,
-        ...(watched.hasSeveralMarkets && { hasSeveralMarkets: true as const }),
-        ...(seen?.backing === undefined && seen?.escrow !== undefined && { hasOnlyEscrow: true as const }),
-        ...(this.plan.isCautious && this.#isFreezeOfPool && { leastMovedUsd: LEAST_MOVED_USD }),
-        acting: this.#listActing(asset, secondPrices),
-        isBlind: this.isBlind(asset),
-        ...(earlyGap && { earlyGap }),
-        ...(this.hasLostSources(asset) && { hasLostSources: true as const }),
-        faults,
-      };
-    });
+    return this.survey.assets.map((watched) => describeCoverage(watched, this.#sight, now));
   }
 
   /** The smallest gap on which a rule that is switched on trips, as a share. Infinity where both are off. */
   leastGapOf(asset: Hex): number {
-    return leastGapOf(this.plan.limitsOf(asset), this.#rulesOn(asset));
+    return leastGapOf(this.plan.limitsOf(asset), rulesOn(asset, this.plan));
   }
 
-  get #isFreezeOfPool(): boolean {
-    const { protocol } = this.survey;
+  get #sight(): Sight {
+    return {
+      plan: this.plan,
+      survey: this.survey,
+      trust: this.#trust,
+      last: this.#history.kept.at(-1),
+      judgements: this.#judgements,
+      bounds: this.bounds,
+      openedAt: this.#openedAt,
+    };
+  }
 
-    return protocol !== undefined && PROTOCOLS[protocol].isFreezeOfPool === true;
+  #listTrips({ asset, name }: Watched): readonly Finding[] {
+    const limits = this.plan.limitsOf(asset);
+    const [all, settled] = [this.seriesOf(asset, "backing-short"), this.seriesOf(asset, "price-gap")];
+
+    return RULE_NAMES.flatMap((rule) => {
+      const mode = this.plan.modeOf(asset, rule);
+      if (mode === "off") return [];
+
+      const series = PRICE_RULES.includes(rule) ? settled : all;
+      const trip = RULES[rule](series, limits) ?? judgeRawPrice(rule, series, limits);
+      if (trip === null) return [];
+
+      const rivals = GAP_RULES.includes(rule) ? this.#nameRivals(trip) : [];
+      const caution = mode === "act" ? this.#findCaution(asset, rule, trip) : null;
+      const found = { watcher: this, asset, name, rule, trip, rivals, ...(caution !== null && { caution }) };
+
+      return { ...found, mode: rivals.length > 0 || caution !== null ? "alert" : mode };
+    });
   }
 
   #findCaution(asset: Hex, rule: RuleName, trip: Trip<Seen>): string | null {
@@ -325,26 +266,8 @@ export class Watcher {
       limits: plan.limitsOf(asset),
       references: countReferences(plan.sourcesOf(asset)),
       working: [...counted, ...outvoted, ...soldOut].filter(({ source }) => flaws?.has(source)),
-      isFreezeOfPool: this.#isFreezeOfPool,
+      isFreezeOfPool: isFreezeOfPool(this.survey),
     });
-  }
-
-  /** The rules that can order a freeze while so many reference prices work. */
-  #listActing(asset: Hex, working: number): readonly RuleName[] {
-    const { plan } = this;
-    const needed = plan.isCautious ? Math.min(countReferences(plan.sourcesOf(asset)), LEAST_REFERENCES) : 0;
-
-    return RULE_NAMES.filter(
-      (rule) => plan.modeOf(asset, rule) === "act" && !(GAP_RULES.includes(rule) && working < needed),
-    );
-  }
-
-  #rulesOn(asset: Hex): (rule: RuleName) => boolean {
-    return (rule) => this.plan.modeOf(asset, rule) !== "off";
-  }
-
-  #isOff(asset: Hex): boolean {
-    return !GAP_RULES.some(this.#rulesOn(asset));
   }
 
   /** A doubt in either of the last two readings counts, so that one block's prices cannot remove it. */
@@ -403,6 +326,18 @@ export class Watcher {
     for (const seen of looks) recalled.push(await this.#judge(seen, survey, head));
     this.#history.begin(recalled, head, this.#longestSeconds);
   }
+}
+
+/** A gap that is carried over from a paying asset acts only if that asset's does. */
+function addCause(finding: Finding, all: readonly Finding[]): Finding {
+  const { rule, mode, trip } = finding;
+  const from = trip.evidence.findLast(({ carriedFrom }) => carriedFrom !== undefined)?.carriedFrom;
+  if (from === undefined || mode !== "act" || !GAP_RULES.includes(rule)) return finding;
+
+  const cause = all.find((one) => one.asset === from && one.mode === "act" && GAP_RULES.includes(one.rule));
+  const caution = "The gap shows only in the asset that its DEX pools pay in, and no rule acts on that one.";
+
+  return cause === undefined ? { ...finding, mode: "alert", caution } : { ...finding, cause };
 }
 
 const blank = ({ block }: Kept): Seen => ({

@@ -138,6 +138,7 @@ async function readEvidence(
 
   const evidence = evidenceIn(reason);
   const trip = evidence && tripOf(evidence);
+  const subject = evidence?.carriedTo === undefined ? name : `the quote asset of ${name}`;
 
-  return evidence && trip && sentenceOf(evidence.tripwire, name, trip);
+  return evidence && trip && sentenceOf(evidence.tripwire, subject, trip);
 }

@@ -428,8 +428,8 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`judgeSources`, `Watcher.isBlind`",
   ],
   W9: [
-    "When one feed breaks, every asset that it prices trips or was shown as blind before. No other asset is frozen if the quote assets of its DEX pools have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
-    "`judgeSources`, `findRivals`",
+    "When one feed breaks, every asset that it prices trips or was shown as blind before. A blind asset trips too if its DEX pools pay in one that does. No other asset is frozen if the quote assets of its DEX pools have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
+    "`judgeSources`, `findRivals`, `carryGaps`",
   ],
   W10: ["A source that reverts or uses up its gas stops the check of no other asset.", "`askAround`"],
   N1: [

@@ -191,12 +191,18 @@ export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
   return agree(trusted, jump.trusted) ? jump : { ...jump, trusted, provenAt };
 }
 
-/** Ends the jump if the price has come near the trusted one, or if the DAO has accepted it since its last move. */
+/**
+ * Ends the jump if the price has come near the trusted one, or if the DAO has accepted it since its last move. Until sound
+ * sources move the trusted price, it may have been a false dip itself, so a price from there up to the ceiling is as good.
+ */
 export function tryToEnd(jump: PriceJump, acceptedAt: number, subject: Subject): PriceJump {
   const last = held(readSeries(subject), subject.watcher.plan.limitsOf(subject.asset));
   if (jump.movedAt <= acceptedAt) return { ...jump, trusted: last.at(-1)?.price ?? jump.level, isOver: true };
 
-  const isBack = last.length > 0 && last.every(({ price = NaN }) => isNear(price, jump.trusted, subject));
+  const highest = jump.provenAt === 0 ? Math.max(jump.trusted, jump.ceiling) : jump.trusted;
+  const isUsual = ({ price = NaN }: Seen): boolean =>
+    isNear(price, Math.min(Math.max(price, jump.trusted), highest), subject);
+  const isBack = last.length > 0 && last.every(isUsual);
 
   return isBack ? { ...jump, isOver: true } : jump;
 }

@@ -233,7 +233,7 @@ describe("Nodes with tripwires", () => {
       "without a reference price: WETH, WBTC, wstETH, USDC, DAI; blind: WETH, WBTC",
     );
     expect(lines).to.include(
-      "ok tripwires of DAI: 0 reference price(s), no backing. It is blind: no rule would see a wrong feed.",
+      "ok tripwires of DAI: 0 reference price(s), no backing. It is blind: a wrong feed may go unnoticed.",
     );
     expect(lines.filter((line) => line.startsWith("FAIL")).join("\n")).to.match(
       /^FAIL tripwires of USDC: The DEX pool .* less than \$250,000.\nFAIL tripwires: no watched pool lists 0x/,
