@@ -47,7 +47,7 @@ export function tallyInWords(vote: VoteState, now: number): string {
 
   switch (vote.state) {
     case "pending":
-      return isUnproposed(vote) ? "A draft: nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
+      return isUnproposed(vote) ? "Nobody has proposed it yet" : `Voting opens ${utc(opensAt)}`;
     case "active":
       return `${standInWords(vote, short)} · closes in ${span(Math.max(0, closesAt - now))}`;
     case "defeated":

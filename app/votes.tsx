@@ -43,7 +43,7 @@ export function Votes(shown: Shown) {
   return (
     <>
       <section>
-        <h1>{open.length === 0 ? none : open.every(isUnproposed) ? "A draft" : "Open votes"}</h1>
+        <h1>{open.length === 0 ? none : open.every(isUnproposed) ? "A new proposal" : "Open votes"}</h1>
         {open.length === 0 && missingVotes === undefined && state.committee.members > 0 && (
           <p class="soft">A new proposal appears here after the nodes' next round.</p>
         )}

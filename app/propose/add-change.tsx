@@ -62,7 +62,7 @@ function Kinds({ onAdd, ...offer }: Props & Offer) {
         <p class="soft">{addition}</p>
       ) : (
         <button type="submit" class="quiet" disabled={typed.includes("")}>
-          Add to the draft
+          Add to the proposal
         </button>
       )}
     </form>

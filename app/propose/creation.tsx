@@ -10,7 +10,7 @@ interface Props {
   readonly onCreated: () => void;
 }
 
-/** Creates the contract without which a draft cannot be proposed. */
+/** Creates the contract without which a proposal cannot be sent. */
 export function Creation({ creation: { creates, to, data }, chainId, onCreated }: Props) {
   const transaction = { to, data, value: "0x0" };
   const { news, isBusy, start } = useSending(chainId, "You can create the contract.");

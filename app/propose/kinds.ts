@@ -32,7 +32,7 @@ export interface Fields {
 
 export type Addition = Pick<SuggestedProposal, "lines" | "notes"> & { readonly title?: string };
 
-/** Gives what the fields add to the draft, or a sentence on why this kind is not to be had. */
+/** Gives what the fields add to the proposal, or a sentence on why this kind is not to be had. */
 type Kind = (offer: Offer, fields: Fields) => Addition | string;
 
 function describeTerm(term: string, now: number | null): string {

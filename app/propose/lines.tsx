@@ -8,7 +8,7 @@ interface Props {
   readonly onChange: (lines: readonly string[]) => void;
 }
 
-/** The draft's changes. One that holds the address of something known is shown with its name, until it is edited. */
+/** The proposal's changes. One that holds the address of something known is shown with its name, until it is edited. */
 export function Lines({ lines, names, onChange }: Props) {
   const [edited, setEdited] = useState<number | null>(null);
   if (lines.length === 0) return null;

@@ -1,4 +1,4 @@
-// A draft as a link. It stands behind the #, so that no server sees it.
+// A proposal as a link. It stands behind the #, so that no server sees it.
 import type { ComponentChildren } from "preact";
 import type { ProposalForm } from "../../committee/page/propose/types.ts";
 import type { SuggestedProposal } from "../../committee/page/timeline/types.ts";

@@ -22,7 +22,7 @@ interface Props extends Shown {
   readonly onProposed: () => void;
 }
 
-/** It belongs to the request that it answers, so any change of the draft or the account takes it away. */
+/** It belongs to the request that it answers, so any change of the proposal or the account takes it away. */
 interface Answer {
   readonly request: string;
   readonly askedAt: number;

@@ -19,7 +19,7 @@ import { isEmpty, useForm } from "./use-form.ts";
 /** An alert knows only the pool and the asset that it is about. */
 const REOPENING = /^reopen-(0x[\da-f]{40})-(0x[\da-f]{40})$/;
 
-/** @param id a draft as `encodeForm` gives it, `reopen-POOL-ASSET`, or nothing */
+/** @param id a proposal as `encodeForm` gives it, `reopen-POOL-ASSET`, or nothing */
 export function ProposeScreen({ id, ...shown }: Shown & { readonly id: string }) {
   const [, pool, asset] = REOPENING.exec(id) ?? [];
   const linked = id === "" ? null : decodeForm(id);
@@ -33,7 +33,7 @@ export function ProposeScreen({ id, ...shown }: Shown & { readonly id: string })
         <>
           {id !== "" && linked === null && (
             <p class="trouble" role="alert">
-              This link is damaged, so its draft is not shown. Ask for the whole link.
+              This link is damaged, so its proposal is not shown. Ask for the whole link.
             </p>
           )}
           <Loading key={id} linked={linked} {...shown} />
@@ -115,7 +115,7 @@ function Form({
     <>
       {other !== null && (
         <p class="note">
-          You have a draft of your own, “{other.title}”. A change to this one replaces it.{" "}
+          You have an unsent proposal of your own, “{other.title}”. A change to this one replaces it.{" "}
           <a href="#/propose">Open yours</a>
         </p>
       )}
@@ -155,7 +155,7 @@ function Form({
         />
         {notes.map((note) => (
           <p key={note} class="note small">
-            A note that came with this draft: {note}
+            A note that came with this proposal: {note}
           </p>
         ))}
         <AddChange
@@ -204,7 +204,7 @@ function Form({
         />
         {!isEmpty(filled) && (
           <details>
-            <summary>Share or delete this draft</summary>
+            <summary>Share or delete this proposal</summary>
             <Field
               name="Link"
               value={`${location.origin}${location.pathname}#/propose/${encodeForm(form)}`}
@@ -222,7 +222,7 @@ function Form({
                 });
               }}
             >
-              Delete the draft
+              Delete the proposal
             </button>
           </details>
         )}

@@ -4,7 +4,7 @@ import type { FilledForm } from "./link.tsx";
 
 const KEY = "breakwater.draft";
 
-/** A tab's own draft comes first, so that another tab does not replace it. A browser may refuse its storage. */
+/** A tab's own proposal comes first, so that another tab does not replace it. A browser may refuse its storage. */
 function readStored(): FilledForm | null {
   try {
     return decodeForm(sessionStorage.getItem(KEY) ?? localStorage.getItem(KEY) ?? "");
@@ -27,14 +27,14 @@ export const isEmpty = ({ title, text, lines, calls }: FilledForm): boolean =>
 
 interface FormState {
   readonly filled: FilledForm;
-  /** The visitor's own draft, while one from a link is shown that has not been changed. */
+  /** The visitor's own proposal, while one from a link is shown that has not been changed. */
   readonly other: FilledForm | null;
   readonly change: (changes: Partial<FilledForm>) => void;
   /** After it was proposed, the next visit begins anew. */
   readonly forget: () => void;
 }
 
-/** The draft of a link, or else the one that this browser has kept. */
+/** The proposal of a link, or else the one that this browser has kept. */
 export function useForm(linked: FilledForm | null): FormState {
   const [own] = useState(readStored);
   const [changed, setChanged] = useState<FilledForm | null>(null);

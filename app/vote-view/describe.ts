@@ -86,7 +86,7 @@ export function describeVote(vote: VoteState, context: VoteContext): VoteView {
   return {
     title: `“${vote.title || "No title"}”`,
     origin: describeOrigin(vote),
-    stage: isUnproposed(vote) ? "Draft" : STAGES[vote.state],
+    stage: isUnproposed(vote) ? "Not proposed yet" : STAGES[vote.state],
     standing: standingOf(vote),
     effectsLabel: `What its calls do${dateCheck(vote)}`,
     effects,

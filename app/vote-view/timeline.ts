@@ -35,7 +35,7 @@ const describeDone = (name: string, stage: Stages["proposed"], when = ""): StepV
   ...(stage === undefined ? { when } : { when: utc(stage.time), txHash: stage.txHash }),
 });
 
-/** Empty for a draft. */
+/** Empty until it is proposed. */
 export function describeTimeline(vote: VoteState, now: number, stages: Stages = {}): readonly StepView[] {
   const { state, createdAt, opensAt, closesAt } = vote;
   if (isUnproposed(vote)) return [];

@@ -21,7 +21,7 @@ type KeepingErrorCode = "NO_ROUND_IN_FORCE" | "DIGESTS_UNKNOWN" | "NO_HOOKS";
 /** The ledger cannot be kept for one round; the other rounds, and the node's own, go on. */
 export class KeepingError extends BreakwaterError<KeepingErrorCode> {}
 
-/** A proposal or a draft cannot be reviewed or made. */
+/** A proposal cannot be reviewed or made. */
 export class ReviewError extends BreakwaterError<"REVIEW_REFUSED"> {
   constructor(message: string, cause?: unknown) {
     super("REVIEW_REFUSED", message, {}, cause);

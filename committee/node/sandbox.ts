@@ -1,4 +1,4 @@
-// The program of a node's sandbox: all work on what strangers have written into proposals and drafts.
+// The program of a node's sandbox: all work on what strangers have written into proposals, sent or not.
 import type { Remote } from "../lib/sandbox/messages.ts";
 import { serveTasks } from "../lib/sandbox/serve.ts";
 import { parseForm } from "../page/propose/form.ts";

@@ -90,7 +90,7 @@ async function answerPost(request: IncomingMessage, route: Post, visit: AbortSig
   if (!(Number(request.headers["content-length"]) <= MOST_BODY_KIB * 1_024))
     return refusal(
       413,
-      `This page takes at most ${MOST_BODY_KIB} KB: shorten the draft, or use the command propose.`,
+      `This page takes at most ${MOST_BODY_KIB} KB: shorten the proposal, or use the command propose.`,
     );
 
   const body = await json(request).catch(() => {

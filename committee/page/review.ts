@@ -21,7 +21,7 @@ import type { DecodedVote, Governor } from "./vote.ts";
 
 export interface Review extends VoteState, Pick<ProposalScore, "contributions"> {
   readonly review: NonNullable<VoteState["review"]>;
-  /** Of a draft for a governor: what may still change its class, a sentence each. */
+  /** Of a new proposal for a governor: what may still change its class, a sentence each. */
   readonly notKnownYet?: readonly string[];
   /** It rests on a part of the governor's events. */
   readonly isProvisional?: true;

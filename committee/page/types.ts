@@ -274,7 +274,7 @@ export interface VoteState {
   readonly unchecked: readonly string[];
   /** Scores that must be low enough when it is executed. */
   readonly conditions?: readonly ConditionState[];
-  /** What to send to the governor for each vote that it takes. Absent for a draft. */
+  /** What to send to the governor for each vote that it takes. Absent until it is proposed. */
   readonly ballots?: Readonly<Partial<Record<"for" | "against" | "abstain", Hex>>>;
   /** What to send to the governor to queue it, and to execute it; `queue` is null where there is no timelock. */
   readonly steps?: { readonly queue: Hex | null; readonly execute: Hex; readonly value: string } | null;
@@ -298,7 +298,7 @@ export interface VoteState {
   readonly executableAt?: number | null;
   /** Where no committee scored it: what the same rules say. */
   readonly review?: { readonly class: RiskClass; readonly scoreBps: number };
-  /** What its score does not show, such as a draft that is sent otherwise than its file seems to say. */
+  /** What its score does not show, such as a new proposal that is sent otherwise than its file seems to say. */
   readonly warnings?: readonly string[];
   /** The settings that its calls write, each as a key. */
   readonly sets?: readonly string[];

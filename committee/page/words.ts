@@ -221,7 +221,7 @@ function namesIn(snapshot: ProposalSnapshot, { effects }: Account): Readonly<Rec
   return Object.fromEntries([
     ...symbols.map((one) => [one.token, nameOf(one)]),
     ...pools.map((pool) => [pool, `the pool ${pool.slice(0, 6)}…${pool.slice(-4)}`]),
-    // The zero address stands for the proposer that a draft does not have yet.
+    // The zero address stands for the proposer that a new proposal does not have yet.
     ...(BigInt(proposer.address) === 0n ? [] : [[proposer.address, "the proposer"]]),
     ...(power.token === null ? [] : [[power.token, assets[power.token]?.symbol ?? "the voting token"]]),
     ...(treasury ?? []).map(({ token, symbol }) => [token, symbol]),

@@ -100,7 +100,7 @@ function linesOf(vote: Review, escape: (text: string) => string) {
     about: escape(
       printable(
         isUnproposed
-          ? `A draft${dao === "Draft" ? "" : ` for ${dao}`}.`
+          ? `A new proposal${dao === "Draft" ? "" : ` for ${dao}`}.`
           : `Proposal ${id} of ${dao}, by ${proposer ?? ""}.`,
       ),
     ),

@@ -81,7 +81,7 @@ describe("A member of the DAO in breakwater dev", function () {
     }
     for (const [label, text] of Object.entries(texts)) await find(label).fill(text);
 
-    await press("Add to the draft");
+    await press("Add to the proposal");
   }
 
   async function openForm(): Promise<void> {
@@ -177,11 +177,11 @@ describe("A member of the DAO in breakwater dev", function () {
     await see("A call would fail");
     expect(await page.getByRole("button", { name: "Sign and propose" }).count()).to.equal(0);
 
-    await page.getByText("Share or delete this draft").click();
-    await press("Delete the draft");
+    await page.getByText("Share or delete this proposal").click();
+    await press("Delete the proposal");
   });
 
-  it("keeps a draft over a reload and in a link, and gives a Safe a file of the previewed call", async () => {
+  it("keeps a proposal over a reload and in a link, and gives a Safe a file of the previewed call", async () => {
     await addChange("Change a ratio or a cap", { Asset: "LINK", Term: "LTV" }, { "New value": "67" });
     await addChange("Only while a score is low", { Score: "WETH" }, { Below: "30" });
     await find("Title").fill("Raise the LTV of LINK");
@@ -192,7 +192,7 @@ describe("A member of the DAO in breakwater dev", function () {
     await page.reload();
     await page.getByText("Test chain: move a price or skip time").click();
     expect(await find("Change 2").first().inputValue()).to.equal("only if WETH's score is below 30 %");
-    await page.getByText("Share or delete this draft").click();
+    await page.getByText("Share or delete this proposal").click();
     const link = await page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
     const own = await preview();
 

@@ -100,7 +100,7 @@ describe("A proposal, from its file to the market", function () {
         await select.selectOption(await select.locator("option", { hasText }).first().elementHandle());
       }
       await main.getByLabel("New value").fill("6");
-      await page.getByRole("button", { name: "Add to the draft" }).click();
+      await page.getByRole("button", { name: "Add to the proposal" }).click();
       await main.getByLabel("Title").fill("Raise the bonus of WETH");
 
       await page.getByRole("button", { name: /^Preview/ }).click();

@@ -104,7 +104,7 @@ describe("What a voter is told", () => {
     return visit(
       { path: "markets", routes: stateOf(aState({ committee, markets: [], votes: [vote] })) },
       async (page) => {
-        await says(page, "A draft: nobody has proposed it yet");
+        await says(page, "Nobody has proposed it yet");
         await page.getByText("Risk class Strict").click();
         await says(page, "Risk score: 79 of 100. This is not a probability. It is by the rules alone");
         expect(await textOf(page)).to.not.match(/Markets|Record|Check this score|Voting opens|Delegate/);

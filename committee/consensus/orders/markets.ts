@@ -31,7 +31,7 @@ export async function nameAsset(
 }
 
 /** An order for a market as it stands now; without `validUntil`, for as long as the policy allows. */
-export function draftOrder(
+export function composeOrder(
   {
     marketId,
     rung,
@@ -77,7 +77,7 @@ export async function findMarketId(named: string, rung: Rung, deps: OrderDeps): 
 
   for (const { marketId } of fitting) {
     const view = await readGuardian({ marketId, rung }, deps);
-    const order = draftOrder({ marketId, rung, reason: "", validUntil: null }, view);
+    const order = composeOrder({ marketId, rung, reason: "", validUntil: null }, view);
     if (faultsOf(order, view).length === 0) return marketId;
   }
 

@@ -5,7 +5,7 @@ import { addressOfKey } from "../../lib/keys/keys.ts";
 import type { Key } from "../../lib/keys/keys.ts";
 import { readGuardian } from "./guardian.ts";
 import type { GuardianView, OrderDeps } from "./guardian.ts";
-import { draftOrder, nameAsset } from "./markets.ts";
+import { composeOrder, nameAsset } from "./markets.ts";
 import { OrderError, orderDigest, orderTuple, refuse, signOrder } from "./order.ts";
 import type { Order, Rung, SignedOrder } from "./order.ts";
 import { describeOrder, faultsOf, faultsOfDomain } from "./terms.ts";
@@ -39,7 +39,7 @@ export async function signPause(request: SignRequest, deps: SignDeps): Promise<S
   const about = "other" in request ? request.other.order : { marketId: request.marketId, rung: request.rung };
   const view = await readGuardian(about, deps);
   const { order, reason } =
-    "other" in request ? request.other : { ...request, order: draftOrder(request, view) };
+    "other" in request ? request.other : { ...request, order: composeOrder(request, view) };
   refuse([...faultsOf(order, view), ...faultsOfMember(member, addressOfKey(key), view)]);
   await assertSameDigest(order, deps, view);
   const assetName = await nameAsset(view, deps);

@@ -10,7 +10,7 @@ import type { ProposalForm } from "./types.ts";
 const MOST_CHANGES = 40;
 /** Checking a file's values holds up the preview that is running. */
 const MOST_FILE_VALUES = 1_000;
-/** What a draft of a few lines asks that the one before it at the same block has not. */
+/** What a proposal of a few lines asks that the one before it at the same block has not. */
 export const ORDINARY_REQUESTS = 20;
 
 const address = z.string().regex(/^0x[\da-f]{40}$/i, "must be an address");
@@ -39,7 +39,7 @@ function readForm(body: unknown) {
   const { data: form, error } = formSchema.safeParse(body);
   const [issue] = error?.issues ?? [];
   if (form === undefined)
-    throw new ReviewError(`The draft's ${issue?.path.join(" ") || "form"} ${issue?.message ?? ""}.`);
+    throw new ReviewError(`The proposal's ${issue?.path.join(" ") || "form"} ${issue?.message ?? ""}.`);
 
   const asText = form.lines.findIndex((line) => /^\s*[#>]/.test(line));
   if (asText !== -1)
@@ -63,7 +63,7 @@ function readForm(body: unknown) {
   const wishes = parseWishes(
     [...head, ...form.lines.map((line) => `- ${line}`)].join("\n"),
     (number) => `Change ${number - head.length}`,
-    file === undefined ? "The draft" : null,
+    file === undefined ? "The proposal" : null,
   );
 
   return { ...form, ...wishes, file };
@@ -80,7 +80,7 @@ export function parseForm(body: unknown): Form {
   }
 }
 
-/** The code of each address that a draft names takes a request, and a line names about one. */
+/** The code of each address that a proposal names takes a request, and a line names about one. */
 export function estimateRequests({ lines, file }: Form): number {
   const named = (file?.actions ?? []).flatMap(({ target, calldata, encoding }) => [
     target,

@@ -1,4 +1,4 @@
-/** A stranger's draft decides what is asked, and a stranger's contract what is answered. */
+/** A stranger's proposal decides what is asked, and a stranger's contract what is answered. */
 const MOST_CHARACTERS = 16_000_000;
 
 /** An endpoint's answers as text, by what was asked. When it is full, it forgets those that were used longest ago. */

@@ -63,6 +63,6 @@ async function explainRefusal(data: Hex, from: Hex, dao: Dao): Promise<string> {
   const threshold = terms?.threshold ?? null;
 
   return votes !== null && threshold !== null && votes < threshold
-    ? `This account may not propose: it has ${formatVotes(votes, decimals)} votes, and a proposer needs ${formatVotes(threshold, decimals)}. Delegate votes to it, or send the draft's link to a delegate.`
+    ? `This account may not propose: it has ${formatVotes(votes, decimals)} votes, and a proposer needs ${formatVotes(threshold, decimals)}. Delegate votes to it, or send the proposal's link to a delegate.`
     : `The governor would refuse this proposal from this account, ${reasonOf(data)}.`;
 }

@@ -1,4 +1,4 @@
-// The calls of a draft, and what they rest on. That always holds at the head, even where the simulation's block is older.
+// The calls of a proposal, and what they rest on. That always holds at the head, even where the simulation's block is older.
 import { isDeepStrictEqual } from "node:util";
 import type { PinnedRpc } from "../../chain/rpc.ts";
 import { readMany, readOptionalViews } from "../../chain/views.ts";
@@ -85,7 +85,7 @@ async function readPlan(input: PlanInput, dao: Dao): Promise<Plan> {
   return { ...calls, stops: mayReopen ? await readStops(input, dao.at) : [] };
 }
 
-/** Whether `readPresentValues` knows all that the draft changes. If not, it must be simulated at the head. */
+/** Whether `readPresentValues` knows all that the proposal changes. If not, it must be simulated at the head. */
 export const mayShareBlock = ({ file, funds, gaps, conditions, wishes }: Form): boolean =>
   file === undefined &&
   gaps.length === 0 &&
@@ -118,9 +118,9 @@ async function readComparablePlan(input: PlanInput, dao: Dao): Promise<{ plan: P
 }
 
 /**
- * The plan at the head. Rejects with ReviewError where the draft is at fault there.
+ * The plan at the head. Rejects with ReviewError where the proposal is at fault there.
  * @param dao at the block of the simulation
- * @returns null if that block is too old for this draft
+ * @returns null if that block is too old for this proposal
  */
 export async function planAtHead(input: PlanInput, dao: Dao, headHash: Hex): Promise<Plan | null> {
   if (headHash === dao.block.hash) {

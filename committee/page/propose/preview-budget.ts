@@ -4,7 +4,7 @@ import { ORDINARY_REQUESTS } from "./form.ts";
 
 /** A preview is admitted if its requests, and those of all before it, take no longer. */
 const LONGEST_BACKLOG_MS = 65_000;
-/** Reading a draft is work too, even if it is at fault, called off, or answered without a request. */
+/** Reading a proposal is work too, even if it is at fault, called off, or answered without a request. */
 const LEAST_REQUESTS = 4;
 
 /** Admits previews by their cost in requests. It reckons as their slow reader paces them, but ahead of time. */
@@ -24,14 +24,14 @@ export class PreviewBudget {
     return this.#doneAt <= this.#restedAt;
   }
 
-  /** Comes before a draft is read. Throws BusyError unless there is room for an ordinary one. */
+  /** Comes before a proposal is read. Throws BusyError unless there is room for an ordinary one. */
   enter(): void {
     this.#assertRoom(ORDINARY_REQUESTS);
     this.#add(LEAST_REQUESTS);
   }
 
   /**
-   * Books the cost of a draft that has entered. Throws QueryError if it could never finish, and BusyError if it cannot now.
+   * Books the cost of a proposal that has entered. Throws QueryError if it could never finish, and BusyError if it cannot now.
    * In that case it is charged nothing, or else trying again would keep it out for ever.
    * @returns a function that replaces the estimate with the requests that were sent
    */
@@ -40,7 +40,7 @@ export class PreviewBudget {
     if (cost > most)
       throw new QueryError(
         "BAD_QUERY",
-        `This draft needs about ${cost} requests to the chain, and a preview may have ${most}: split it, or use the command propose.`,
+        `This proposal needs about ${cost} requests to the chain, and a preview may have ${most}: split it, or use the command propose.`,
       );
 
     this.#doneAt -= LEAST_REQUESTS * this.#spacingMs;

@@ -1,4 +1,4 @@
-// What a draft would do, by the code of the command `propose`.
+// What a proposal would do, by the code of the command `propose`.
 import { assertOutcome, encodeProposal } from "../../proposing/new-proposal.ts";
 import type { NewProposal } from "../../proposing/new-proposal.ts";
 import {
@@ -27,7 +27,7 @@ import { addOwnWords, examineNewProposal } from "./review-new.ts";
 import type { NewProposalFacts, Parties } from "./review-new.ts";
 import type { Preview } from "./types.ts";
 
-/** Plain data: a draft, and what the node knows. */
+/** Plain data: a proposal, and what the node knows. */
 export interface PreviewInput extends PlanInput {
   readonly dao: PackedDao;
   readonly tripwires: TripwiresState | undefined;
@@ -45,8 +45,8 @@ type Offer = Pick<Preview, "transaction" | "failure" | "creation">;
 const POWER_PATIENCE_MS = 8_000;
 
 /**
- * Runs in the sandbox. Rejects with ReviewError where the draft is at fault.
- * @returns null if the DAO's block is not the head, and is too old for this draft
+ * Runs in the sandbox. Rejects with ReviewError where the proposal is at fault.
+ * @returns null if the DAO's block is not the head, and is too old for this proposal
  */
 export async function previewForm(
   input: PreviewInput,
@@ -64,7 +64,7 @@ export async function previewForm(
   const newProposal: NewProposal = { description: form.description, actions, warnings };
 
   const tools = {
-    // A simulator remembers failures, and every draft has the same id.
+    // A simulator remembers failures, and every proposal has the same id.
     simulate: createSimulator(silentLogger, connectBooks(node), config.pools),
     published: openPublished(config.proposals?.sourcify, config.chain.chainId),
   };

@@ -29,22 +29,22 @@ const SHARED_BLOCK_MS = 120_000;
 
 const BUSY = "This node is busy with other previews: try again in a minute, or use the command propose.";
 const TOO_SLOW =
-  "The preview has not finished in time: try again, split the draft, or use the command propose.";
+  "The preview has not finished in time: try again, split the proposal, or use the command propose.";
 
-/** Visitors have their own, so that no draft can delay a proposal's score. */
+/** Visitors have their own, so that no preview can delay a proposal's score. */
 const sandbox = new Sandbox<ProposalTasks>(PROPOSAL_SANDBOX);
 
 function toVisitorsError(error: unknown): unknown {
   if (error instanceof SandboxError && error.code !== "NO_SANDBOX")
     return new QueryError(
       "BAD_QUERY",
-      `This draft is unreadable here (${error.message}): split it, or use the command propose.`,
+      `This proposal is unreadable here (${error.message}): split it, or use the command propose.`,
     );
 
   return error instanceof ReviewError ? new QueryError("BAD_QUERY", error.message) : error;
 }
 
-/** Previews drafts one at a time, in order of arrival, with a slow reader of its own. */
+/** Previews proposals one at a time, in order of arrival, with a slow reader of its own. */
 export class Previewer {
   readonly #daos: VisitedDaos;
   readonly #stop: AbortSignal;
@@ -85,7 +85,7 @@ export class Previewer {
     const form = await sandbox.run("parse", body, {}, signal).catch((error: unknown) => {
       // Handing a body to the sandbox overflows the stack at some thousand levels.
       throw error instanceof RangeError
-        ? new QueryError("BAD_QUERY", "This draft is nested too deeply.")
+        ? new QueryError("BAD_QUERY", "This proposal is nested too deeply.")
         : error;
     });
     const governor = this.#daos.find(form.governor);
@@ -129,7 +129,7 @@ export class Previewer {
     });
   }
 
-  /** The shared block may be too old for the draft, or the endpoint may no longer have it. A repeat is at the head. */
+  /** The shared block may be too old for the proposal, or the endpoint may no longer have it. A repeat is at the head. */
   async #previewOrRepeat(form: Form, governor: GovernorConfig, signal: AbortSignal): Promise<Preview> {
     for (let isRepeat = false; ; isRepeat = true) {
       const attempt = this.#previewAtSharedBlock(form, governor, signal);

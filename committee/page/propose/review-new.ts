@@ -1,4 +1,4 @@
-// A draft as the rules judge it on a chain: what `review` and `propose` print, and what the web app's form shows.
+// A new proposal as the rules judge it on a chain: what `review` and `propose` print, and what the web app's form shows.
 import { ZeroHash } from "ethers";
 import type { NewProposal } from "../../proposing/new-proposal.ts";
 import { foreseeVote } from "../../proposing/foresee.ts";
@@ -37,7 +37,7 @@ export interface Parties {
 
 export const textOf = ({ description }: NewProposal) => ({
   description,
-  title: description === null ? "Draft" : titleOf(description),
+  title: description === null ? "New proposal" : titleOf(description),
 });
 
 export const warningsOf = (

@@ -1,4 +1,4 @@
-// A simulation asks PayloadSimulator.sol its questions in many small requests, and mostly the same ones for every draft.
+// A simulation asks PayloadSimulator.sol its questions in many small requests, and mostly the same ones for every proposal.
 import { hash } from "node:crypto";
 import { ChainError } from "../../chain/errors.ts";
 import { simulatorAbi } from "../../lib/abi.ts";
@@ -45,7 +45,7 @@ function unpack(packed: string, headDigits: number): string[] {
   return items;
 }
 
-/** Null for any other `eth_call`. The calls stay encoded, because a draft can have hundreds. */
+/** Null for any other `eth_call`. The calls stay encoded, because a proposal can have hundreds. */
 export function readSimulatorRequest([call, block, overrides]: readonly unknown[]): SimulatorRequest | null {
   const { data = "0x", ...rest } = call as { readonly data?: Hex };
   if (overrides === undefined || !data.startsWith(ASK)) return null;
@@ -83,7 +83,7 @@ function readAnswers(result: unknown, { callCount }: SimulatorRequest): string[]
   return returned === callCount ? unpack(packed.slice(2), 0) : null;
 }
 
-/** Answers each question once, and fills a request up with those that earlier drafts went on to ask. */
+/** Answers each question once, and fills a request up with those that earlier proposals went on to ask. */
 export class SharedSimulations {
   readonly #kept: KeptAnswers;
   /** By the kind of request, how often each question was asked. It outlasts the block. */

@@ -69,7 +69,7 @@ export interface Preview {
   readonly notKnownYet: readonly string[];
   /** Proposes exactly the calls and the text of `vote`. Null where `failure` is set. */
   readonly transaction: { readonly to: Hex; readonly data: Hex } | null;
-  /** Why the calls would not do what the draft says. */
+  /** Why the calls would not do what the proposal says. */
   readonly failure: string | null;
   /** Mends `failure`, by creating the contract that keeps the calls from writing an old value. */
   readonly creation?: { readonly to: Hex; readonly data: Hex; readonly creates: Hex };

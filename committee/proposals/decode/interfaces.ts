@@ -204,7 +204,7 @@ export const INTERFACES = {
   routine: `
     requireScoreBelow(bytes32 asset, uint16 scoreBound, uint32)
     requireNoHold() | takes effect only while {target} has no hold
-    requireUnchanged(address source, bytes, uint8, uint256, uint256) | takes effect only while the settings of {source} that it repeats are as they were when it was drafted
+    requireUnchanged(address source, bytes, uint8, uint256, uint256) | takes effect only while the settings of {source} that it repeats are as they were when it was written
     editTerms(address on, address asset, uint256 ltvOrKept, uint256 thresholdOrKept, uint256 bonusOrKept)
     editRatios(address on, address asset, uint256 ltvWadOrKept, uint256 thresholdWadOrKept)
     setReserveInterestRateData(address asset, bytes rates); setReserveFactor(uint256 reserveFactorWad); setCloseFactor(uint256 closeFactorWad)

@@ -29,7 +29,7 @@ const ABI = new Abi([
 ]);
 
 /** Nine tenths of the timelock's ether and of its own token go to the proposer. */
-async function draftDrain({ fork }: System, { timelock, token, quorum }: ForkDao) {
+async function composeDrain({ fork }: System, { timelock, token, quorum }: ForkDao) {
   const thief = fork.accounts.attacker.address;
   const tokens = (await fork.tryView(tokenAbi.at(token).balanceOf(timelock))) ?? 0n;
   const held = BigInt((await fork.request("eth_getBalance", timelock, "latest")) as string);
@@ -74,7 +74,7 @@ export async function voteOnProposals(system: System): Promise<Findings> {
   if (dao === null) return notRun(NO_GOVERNOR);
 
   const { attacker, delegate } = fork.accounts;
-  const { calls, isEmpty } = await draftDrain(system, dao);
+  const { calls, isEmpty } = await composeDrain(system, dao);
   await fork.request("hardhat_mine", toQuantity(QUIET_BLOCKS), "0x1");
 
   return withNodes(system, "proposals", async (clock) => {
@@ -181,7 +181,7 @@ export async function takeBackGate(system: System): Promise<Findings> {
   };
 
   await waitUntil(0);
-  const drain = await vote((await draftDrain(system, dao)).calls, "# Routine maintenance");
+  const drain = await vote((await composeDrain(system, dao)).calls, "# Routine maintenance");
 
   const start = await fork.now();
   const fail = (failure: string): Findings => ({

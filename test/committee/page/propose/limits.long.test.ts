@@ -33,7 +33,7 @@ describe("The previews of a node", function () {
     };
   }
 
-  /** Resolves once the node has the draft: it has then answered a later request. */
+  /** Resolves once the node has the proposal: it has then answered a later request. */
   async function arrive(calls: number, signal?: AbortSignal) {
     const answer = page.post(page.toBody({ calls: listCalls(calls) }), signal);
     for (let later = 0; later < 2; later++) await page.post("{");
@@ -61,8 +61,8 @@ describe("The previews of a node", function () {
   after(() => page.close());
 
   const FAULTS: readonly (readonly [Partial<ProposalForm>, string])[] = [
-    [{ title: " ", calls: CALLS }, "The draft's title is empty"],
-    [{}, "The draft asks for no change"],
+    [{ title: " ", calls: CALLS }, "The proposal's title is empty"],
+    [{}, "The proposal asks for no change"],
     [
       { text: "One\nTwo", lines: [`pay 1 ETH to ${PAYEE}`, "WETH to the moon"] },
       'Change 2, "WETH to the moon", is not understood',
@@ -77,7 +77,7 @@ describe("The previews of a node", function () {
     [{ calls: CALLS, governor: PAYEE }, "does not follow that governor"],
   ];
 
-  it("refuse a faulty draft with its place, before they ask the chain", async () => {
+  it("refuse a faulty proposal with its place, before they ask the chain", async () => {
     const before = requests;
 
     for (const [form, sentence] of FAULTS) {
@@ -97,18 +97,18 @@ describe("The previews of a node", function () {
 
     expect([answer.status, await answer.json()]).to.deep.equal([
       400,
-      { error: "This draft is nested too deeply." },
+      { error: "This proposal is nested too deeply." },
     ]);
   });
 
-  it("count a refused draft against the rate", async () => {
+  it("count a refused proposal against the rate", async () => {
     const statuses: number[] = [];
     for (let i = 0; i < 77; i++) statuses.push((await page.post(page.toBody({}))).status);
 
     expect(statuses).to.deep.equal([...Array<number>(76).fill(400), 429]);
   });
 
-  it("refuse a draft that could never finish before they ask the chain, and name the way out", async () => {
+  it("refuse a proposal that could never finish before they ask the chain, and name the way out", async () => {
     const before = requests;
     const answer = await page.post(page.toBody({ calls: listCalls(300) }));
 

@@ -99,7 +99,7 @@ const UNTRIED =
 /** A sentence if nodes would rate every proposal of the governor Strict, or if that could not be tried. Null if all is well. */
 export async function findRehearsalNotice(chain: Chain, dao: ExistingDao): Promise<string | null> {
   try {
-    const execution = await foreseeExecution([HARMLESS], "A harmless draft", await readDaoAt(chain, dao));
+    const execution = await foreseeExecution([HARMLESS], "A harmless proposal", await readDaoAt(chain, dao));
     if (execution.verdict === "untried") return UNTRIED;
 
     const doubt = describeDoubt(execution);
