@@ -11,7 +11,9 @@ const showGap = (others: readonly Counted[], { price, limits }: Asset): boolean 
 
 /** The market's price as a multiple of the pool's, where independent sources show a gap that has no rival. Otherwise null. */
 function measureGap({ counted, outvoted, flaws, dependent, rivals }: Judgement, asset: Asset): number | null {
-  const others = [...counted, ...outvoted].filter(({ source }) => flaws.has(source) && !dependent.has(source));
+  const others = [...counted, ...outvoted].filter(
+    ({ source }) => flaws.has(source) && !dependent.has(source),
+  );
   const isShown = rivals.length === 0 && showGap(counted, asset) && showGap(others, asset);
 
   return isShown ? marketOf({ price: asset.price, others }, asset.limits) / asset.price : null;

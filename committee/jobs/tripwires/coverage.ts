@@ -100,7 +100,9 @@ export function describeCoverage(watched: Watched, sight: Sight, now: number): W
 
   const watchedSeconds = Math.max(now - LOOK_SECONDS, seen?.at ?? 0) - openedAt;
   const earlyGap =
-    seen && !last?.isSettling && findEarlyGap(seen, watchedSeconds, plan.limitsOf(asset), rulesOn(asset, plan));
+    seen &&
+    !last?.isSettling &&
+    findEarlyGap(seen, watchedSeconds, plan.limitsOf(asset), rulesOn(asset, plan));
 
   const flaws = [...(judgements.get(asset)?.flaws.values() ?? [])];
   const secondPrices = flaws.filter((flaw) => flaw === null || flaw === "shallow").length;

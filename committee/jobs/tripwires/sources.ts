@@ -269,7 +269,10 @@ export function voiceOf(said: Said & Known, { minDepthUsd }: Thresholds): Voice 
   return { said, flaw, counted: { source, price, depthUsd, range: rangeOf(low, high) } };
 }
 
-export const rangeOf = (low: number, high: number): NonNullable<Counted["range"]> => [low, high === Infinity ? null : high];
+export const rangeOf = (low: number, high: number): NonNullable<Counted["range"]> => [
+  low,
+  high === Infinity ? null : high,
+];
 
 /**
  * The market's price of a paying asset, as a multiple of the lending pool's. Pools that trade it for the judged asset have no

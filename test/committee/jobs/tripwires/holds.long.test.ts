@@ -1,13 +1,17 @@
 import { expect } from "chai";
+import { verifyOrder } from "../../../../committee/commands/verify-order.ts";
 import { ACTION } from "../../../../committee/jobs/tripwires/holds/order.ts";
 import { THRESHOLDS } from "../../../../committee/jobs/tripwires/rules.ts";
+import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import type { IPriceHolds } from "../../../../types/ethers-contracts/index.ts";
 import { addAcceptedGaps } from "../../../fixtures/acceptedGaps.ts";
 import { HOURS_PER_WEEK, aSignedHold } from "../../../fixtures/aHoldOrder.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { RUNG } from "../../../fixtures/deployHooks.ts";
 import { pushPrice } from "../../pool/aMarketOf.ts";
+import { NEVER, tokens } from "./aWatchedPool.ts";
 import type { WatchedPool } from "./aWatchedPool.ts";
 import { FIVE, withWatchingNodes } from "./watchingNodes.ts";
 
@@ -15,7 +19,7 @@ const GAS = { gasLimit: 3e6 };
 
 describe("Nodes with holds, on the real Aave", function () {
   this.timeout(240_000);
-  const { nodes, logged, made, said, start, mine, depeg } = withWatchingNodes({
+  const { nodes, logged, made, said, section, start, mine, depeg } = withWatchingNodes({
     holds: { hoursPerWeek: HOURS_PER_WEEK },
   });
   let world: WatchedPool;
@@ -99,6 +103,43 @@ describe("Nodes with holds, on the real Aave", function () {
     expect([isTooLow, await world.aave.pool.getLiquidationGracePeriod(world.usdc)]).to.deep.equal([
       true,
       until,
+    ]);
+  });
+
+  it("W9 freeze and hold an asset that trades only for a mispriced one on the same feed, by evidence that verifies", async () => {
+    const { connection, aave, guardian, link, deep } = world;
+    const { ethers, networkHelpers } = connection;
+    const weth = lowerHex(aave.tokens["WETH"]!);
+
+    await ethers.provider.send("evm_setAutomine", [true]);
+    await aave.oracle.connect(world.dao).setAssetSources([weth], [aave.feeds["LINK"]!], GAS);
+    const token = await ethers.getContractAt("DemoToken", weth);
+    await token.mint(await aave.pool.getReserveAToken(weth), tokens(1e7), GAS);
+    const exchange = await ethers.deployContract("CurvePool", [1, [link, weth]]);
+    await exchange.fill([tokens(25e6), tokens(25e6)], GAS);
+    for (let step = 0; step < 16; step++) await networkHelpers.time.increase(1_000);
+    await ethers.provider.send("evm_setAutomine", [false]);
+
+    const assets = { [link]: { exchanges: [deep.address] }, [weth]: { exchanges: [exchange.target] } };
+    await start(FIVE, section("act", { assets }));
+    await depeg();
+    await eventually("both freezes and holds", async () => {
+      await mine();
+
+      return (await holds.holdOf(world.idOf("WETH"))).until > 0n && (await world.rungOf(weth)) >= RUNG.freeze;
+    });
+    expect(await aave.dataProvider.getPaused(weth)).to.equal(true);
+
+    const [event] = await guardian.queryFilter(guardian.filters.EmergencyRaised(world.idOf("WETH")));
+    const source = { rpc: hardhatRpc(connection.provider), chainId: 31_337, signal: NEVER };
+    const steps = await verifyOrder(event!.transactionHash, source);
+    expect(steps.map(({ step, isFine }) => `${step} ${isFine}`)).to.deep.equal([
+      "order true",
+      "reason true",
+      "readings true",
+      "rule true",
+      "depth null",
+      "carried null",
     ]);
   });
 

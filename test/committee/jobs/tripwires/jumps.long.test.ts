@@ -114,6 +114,53 @@ function expectThroughout(verdicts: readonly Verdict[], verdict: Verdict): void 
   expect([...new Set(verdicts)], describeCourse(verdicts)).to.deep.equal([verdict]);
 }
 
+describe("A gap in the feed that prices a blind asset and the one that it trades for", function () {
+  this.timeout(120_000);
+
+  for (const factor of [0.55, 0.85, 1.2, 1.6])
+    it(`W9 L6 makes the blind asset wrong by the factor ${factor} too, until it is corrected`, async () => {
+      const fault: Path = (minute) => (minute >= 0 && minute < 30 ? factor : 1);
+      const moved = aStakedEther((minute) => 100 * fault(minute), { discount: 0.01 });
+      const stuck = aStakedEther(steady(100), { market: (minute) => 100 / fault(minute) });
+
+      for (const pool of [moved, stuck]) {
+        const verdicts = await run(pool, 45, 15);
+
+        expectThroughout(verdicts.slice(6, 30), factor > 1 ? "too high" : "too low");
+        expectThroughout(verdicts.slice(37), "right");
+      }
+    });
+
+  it("W9 L6 is not proven closed when the other asset's sources fail", async () => {
+    const pool = aStakedEther(step(100, 130));
+    pool.sources[ETHER]!.exchanges = [0, 1].map(() =>
+      pool.exchange([ETHER, DOLLAR], steady(100), (minute) => (minute < 15 ? deep(100) : [])),
+    );
+    const verdicts = await run(pool, 40);
+
+    expectThroughout(verdicts.slice(6, 15), "too high");
+    expectThroughout(verdicts.slice(15), "unknown");
+  });
+
+  it("W9 L6 proves nothing where the other asset's rules only alert", async () => {
+    const pool = aStakedEther(step(100, 130));
+    pool.sources[ETHER]!.exchanges.pop();
+
+    expectThroughout((await run(pool, 30)).slice(6), "unknown");
+  });
+
+  it("W9 L6 is none if the other asset has only lost its peg", async () => {
+    const pool = aStakedEther(steady(100), { market: step(100, 80) });
+    pool.sources[ASSET]!.exchanges = [0, 1].map(() =>
+      pool.exchange([ASSET, ETHER], step(1, 1.25), () => deep(1)),
+    );
+
+    expect(await run(pool, 30))
+      .not.to.include("too high")
+      .and.not.to.include("too low");
+  });
+});
+
 describe("A jump of a price, under the drafted modes", function () {
   this.timeout(120_000);
 
@@ -217,6 +264,15 @@ describe("A jump of a price, under the drafted modes", function () {
     pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : ([40, 300][Math.floor(minute / 10)] ?? 100.5));
 
     expectThroughout((await run(pool, 90)).slice(26), "right");
+  });
+
+  it("L6 is not held at its correction if it began at a false low, and no source can tell", async () => {
+    const pool = aCollapse(0, steady(100), () => []);
+    pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : ([40, 300][Math.floor(minute / 10)] ?? 100.5));
+    const verdicts = await run(pool, 90);
+
+    expectThroughout(verdicts.slice(11, 20), "too high");
+    expectThroughout(verdicts.slice(21), "unknown");
   });
 
   it("L6 is too low while the feed climbs back after a flash crash", async () => {
