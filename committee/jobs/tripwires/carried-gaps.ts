@@ -26,7 +26,10 @@ const scale = (one: Counted, factor: number): Counted =>
     ...(one.range && { range: rangeOf(lowOf(one) * factor, highOf(one) * factor) }),
   });
 
-/** W9: gives a blind asset the gap that its exchanges show at the market's price of the asset that they pay in. */
+/**
+ * W9: gives a blind asset the gap that its exchanges show at the market's price of the asset that they pay in. Where that
+ * price is in doubt or cannot be checked, their agreeing proves nothing.
+ */
 export function carryGaps(
   judgements: ReadonlyMap<Hex, Judgement>,
   assets: ReadonlyMap<Hex, Asset>,
@@ -36,6 +39,12 @@ export function carryGaps(
 
     return factor === null ? [] : { paidIn, factor };
   });
+
+  const isDoubted = (asset: Hex | undefined): boolean => {
+    const judgement = asset && judgements.get(asset);
+
+    return judgement ? judgement.isLost || showGap(judgement.counted, assets.get(asset) as Asset) : false;
+  };
 
   const carry = (judgement: Judgement, own: Asset): Judgement => {
     if (!judgement.isBlind || showGap(judgement.counted, own)) return judgement;
@@ -47,10 +56,13 @@ export function carryGaps(
         .map((one) => scale(one, factor));
 
       if (showGap(counted, own))
-        return { ...judgement, counted, outvoted: [], isBlind: false, isLost: false, carriedFrom: paidIn };
+        return { ...judgement, counted, outvoted: [], isLost: false, carriedFrom: paidIn };
     }
 
-    return judgement;
+    const { counted, paidIn } = judgement;
+    const isUnproven = counted.length > 0 && counted.every(({ source }) => isDoubted(paidIn.get(source)));
+
+    return isUnproven ? { ...judgement, isUnproven } : judgement;
   };
 
   return new Map([...judgements].map(([asset, one]) => [asset, carry(one, assets.get(asset) as Asset)]));

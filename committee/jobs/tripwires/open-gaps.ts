@@ -23,6 +23,8 @@ interface Gap {
   readonly dissenters: readonly Hex[];
   /** Set while only the bounds of the coin that the asset follows have shown the gap. A price within them ends it. */
   readonly isOfLeader?: true;
+  /** The paying asset from which the gap was carried over. It stays open for as long as that asset's does. */
+  readonly carriedFrom?: Hex;
 }
 
 type Subject = Pick<AlertState, "pool" | "asset">;
@@ -89,6 +91,8 @@ function recordTrip(watcher: Watcher, alert: AlertState, known: Gap | undefined)
   const isOfLeader =
     watcher.judgementOf(alert.asset)?.isJudgedByLeader === true &&
     (known?.isOpen !== true || known.isOfLeader === true);
+  const carriedFrom =
+    watcher.judgementOf(alert.asset)?.carriedFrom ?? (known?.isOpen === true ? known.carriedFrom : undefined);
   const heard = new Set([...dissenters, ...now.working.map(({ source }) => source)]);
 
   return {
@@ -98,6 +102,7 @@ function recordTrip(watcher: Watcher, alert: AlertState, known: Gap | undefined)
     witnesses: [...seen],
     dissenters: [...heard].filter((source) => !seen.has(source)),
     ...(isOfLeader && { isOfLeader }),
+    ...(carriedFrom && { carriedFrom }),
   };
 }
 
@@ -178,7 +183,8 @@ export class OpenGaps {
       // An operator can also end a doubt by switching the asset's rules on gaps off.
       const isOff = watcher.leastGapOf(gap.alert.asset) === Infinity;
       const isBack = gap.isOfLeader === true && watcher.judgementOf(gap.alert.asset)?.isNearLeader === true;
-      if (isOff || isBack || measure(watcher, gap)?.isClosed === true)
+      const isCarried = gap.carriedFrom !== undefined && this.isOpen({ pool, asset: gap.carriedFrom });
+      if (isOff || isBack || (!isCarried && measure(watcher, gap)?.isClosed === true))
         gaps.set(key, { ...gap, isOpen: false });
     }
 

@@ -13,7 +13,7 @@ export interface Seen extends Reading {
   readonly block: number;
   readonly hash: Hex;
   readonly others?: readonly Counted[];
-  /** Set where the named sources did not work. Such a reading neither shows nor closes a gap that the DAO accepts. */
+  /** Set where the named sources did not work, or prove nothing. Such a reading neither shows nor closes a gap that the DAO accepts. */
   readonly isLost?: true;
   /** Set where the price of these paying assets or feeds would explain the gap as well. */
   readonly rivals?: readonly Hex[];
@@ -64,13 +64,13 @@ export function readingsOf(
         supplied: rounded(one.supplied),
       }))
       .filter((one) => one.price * one.rate > 0 && one.supplied >= 0);
-    const { counted, isLost, rivals, carriedFrom } = judgements.get(asset) as Judgement;
+    const { counted, isLost, isUnproven, rivals, carriedFrom } = judgements.get(asset) as Judgement;
 
     return {
       ...when,
       others: counted,
       ...(valued.length > 0 && { markets: valued }),
-      ...(isLost && { isLost }),
+      ...((isLost || isUnproven) && { isLost: true }),
       ...(rivals.length > 0 && { rivals }),
       ...(carriedFrom && { carriedFrom }),
       ...Object.fromEntries(known.map(([name, value]) => [name, rounded(value)])),

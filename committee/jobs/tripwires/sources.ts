@@ -80,6 +80,8 @@ export interface Judgement {
   readonly isJudgedByLeader: boolean;
   /** Set where the counted exchanges pay in this asset, and are converted at its market price (`carryGaps`). */
   readonly carriedFrom?: Hex;
+  /** Set where they show no gap, but all pay in assets whose own prices are in doubt. */
+  readonly isUnproven?: true;
 }
 
 /** Interest and discounts keep a claim on a coin within this factor of the coin's price for years. */

@@ -1,100 +1,9 @@
-// The verdict on a price with the real watcher, history, freeze notes and open gaps, in the modes that a draft gives.
 import { expect } from "chai";
-import { id } from "ethers";
-import { Alerts } from "../../../../committee/jobs/tripwires/alerts.ts";
-import { Freezes } from "../../../../committee/jobs/tripwires/freezes.ts";
-import { PriceVerdicts } from "../../../../committee/jobs/tripwires/holds/prices.ts";
 import type { Verdict } from "../../../../committee/jobs/tripwires/holds/prices.ts";
-import { listTripwires } from "../../../../committee/jobs/tripwires/modes.ts";
-import { planOf } from "../../../../committee/jobs/tripwires/plans.ts";
-import { tripwiresSchema } from "../../../../committee/jobs/tripwires/settings.ts";
-import { Watcher, pin } from "../../../../committee/jobs/tripwires/watcher.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
-import type { Hex } from "../../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../../committee/lib/logger.ts";
-import { createMetrics } from "../../../../committee/lib/metrics.ts";
-import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
-import { aConfig } from "../../../fixtures/committee/aConfig.ts";
 import { createDice } from "../../../simulator/dice.ts";
-import { ASSET, DOLLAR, ETHER, GUARDIAN, POOL, ScriptedPool, steady, step } from "./aScriptedPool.ts";
+import { aStakedEther, deep, describeCourse, expectThroughout, run } from "./aJudgingNode.ts";
+import { ASSET, DOLLAR, ETHER, ScriptedPool, steady, step } from "./aScriptedPool.ts";
 import type { Path, Position } from "./aScriptedPool.ts";
-
-const deep = (ratio: number): Position[] => [{ from: ratio / 2, to: ratio * 2, usd: 5e6 }];
-
-/** Looks as `TripwireJob` and `Actor` do. Gives the verdict on the asset by the minute. */
-async function run(pool: ScriptedPool, minutes: number, restartAt = NaN): Promise<Verdict[]> {
-  const store = openSqliteStore(":memory:");
-  const tripwires = tripwiresSchema.parse(listTripwires({ chainId: 1, secondPrices: pool.sources }));
-  const feeds = { markets: {}, staleAfterSeconds: 7_200, staleAfterSecondsOf: {}, sequencer: undefined };
-  const start = async () => ({
-    watcher: await Watcher.open(
-      planOf(POOL, { tripwires, pools: [], feeds }, () => []),
-      pool.head,
-      { ...pool.deps, store },
-    ),
-    freezes: new Freezes(GUARDIAN, pool.deps.rpc, store),
-    prices: new PriceVerdicts(POOL, store),
-    alerts: new Alerts({
-      config: aConfig({}),
-      log: silentLogger,
-      metrics: createMetrics("test"),
-      clock: systemClock,
-      store,
-      signal: pool.deps.signal,
-    }),
-  });
-  let node = await start();
-  let frozenAt = Infinity;
-  pool.isFrozen = (minute) => minute >= frozenAt;
-
-  const verdicts: Verdict[] = [];
-  for (pool.minute = 0; pool.minute < minutes; pool.minute++) {
-    if (pool.minute === restartAt) node = await start();
-    const { watcher, freezes, prices, alerts } = node;
-    const { head } = pool;
-    const watched = { watcher, asset: ASSET };
-    if (pool.minute % 600 === 599) await watcher.refresh(head);
-    await watcher.advance(head);
-    await freezes.follow(watcher, GUARDIAN, head, pin(head, pool.deps));
-
-    const findings = watcher.findings();
-    alerts.see(POOL, findings, Number(head.timestamp), () => undefined);
-    alerts.followGaps(watcher, findings);
-    if (frozenAt === Infinity && findings.some(({ asset, mode }) => asset === ASSET && mode === "act")) {
-      frozenAt = pool.minute;
-      freezes.begin(watched, { marketId: id("market") as Hex, block: head });
-    }
-
-    verdicts.push(
-      prices.judge(watcher, ASSET, findings, {
-        isAccepted: (finding) => freezes.isAccepted(finding),
-        acceptedRatio: freezes.readAccepted(watched).ratio,
-        acceptedAt: freezes.readAccepted(watched).at,
-        isGapOpen: alerts.isGapOpen(POOL, ASSET),
-      }),
-    );
-  }
-
-  return verdicts;
-}
-
-const describeCourse = (verdicts: readonly Verdict[]): string =>
-  verdicts.flatMap((one, minute) => (one === verdicts[minute - 1] ? [] : `${minute}: ${one}`)).join(", ");
-
-/** The asset is wstETH. Its price rests on the feed of ether, and its exchanges pay in ether. */
-function aStakedEther(feed: Path, { market = steady(100), discount = 0 } = {}): ScriptedPool {
-  const pool = new ScriptedPool();
-  pool.isStakedEther = true;
-  pool.prices[ASSET] = pool.prices[ETHER] = feed;
-  for (let i = 0; i < 2; i++) {
-    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, ETHER], steady(1 - discount), () => deep(1)));
-    pool.sources[ETHER]!.exchanges.push(
-      pool.exchange([ETHER, DOLLAR], market, (minute) => deep(market(minute))),
-    );
-  }
-
-  return pool;
-}
 
 /** The asset's price falls from 100 to 5, and its exchanges say what they like. */
 function aCollapse(
@@ -110,57 +19,6 @@ function aCollapse(
   return pool;
 }
 
-function expectThroughout(verdicts: readonly Verdict[], verdict: Verdict): void {
-  expect([...new Set(verdicts)], describeCourse(verdicts)).to.deep.equal([verdict]);
-}
-
-describe("A gap in the feed that prices a blind asset and the one that it trades for", function () {
-  this.timeout(120_000);
-
-  for (const factor of [0.55, 0.85, 1.2, 1.6])
-    it(`W9 L6 makes the blind asset wrong by the factor ${factor} too, until it is corrected`, async () => {
-      const fault: Path = (minute) => (minute >= 0 && minute < 30 ? factor : 1);
-      const moved = aStakedEther((minute) => 100 * fault(minute), { discount: 0.01 });
-      const stuck = aStakedEther(steady(100), { market: (minute) => 100 / fault(minute) });
-
-      for (const pool of [moved, stuck]) {
-        const verdicts = await run(pool, 45, 15);
-
-        expectThroughout(verdicts.slice(6, 30), factor > 1 ? "too high" : "too low");
-        expectThroughout(verdicts.slice(37), "right");
-      }
-    });
-
-  it("W9 L6 is not proven closed when the other asset's sources fail", async () => {
-    const pool = aStakedEther(step(100, 130));
-    pool.sources[ETHER]!.exchanges = [0, 1].map(() =>
-      pool.exchange([ETHER, DOLLAR], steady(100), (minute) => (minute < 15 ? deep(100) : [])),
-    );
-    const verdicts = await run(pool, 40);
-
-    expectThroughout(verdicts.slice(6, 15), "too high");
-    expectThroughout(verdicts.slice(15), "unknown");
-  });
-
-  it("W9 L6 proves nothing where the other asset's rules only alert", async () => {
-    const pool = aStakedEther(step(100, 130));
-    pool.sources[ETHER]!.exchanges.pop();
-
-    expectThroughout((await run(pool, 30)).slice(6), "unknown");
-  });
-
-  it("W9 L6 is none if the other asset has only lost its peg", async () => {
-    const pool = aStakedEther(steady(100), { market: step(100, 80) });
-    pool.sources[ASSET]!.exchanges = [0, 1].map(() =>
-      pool.exchange([ASSET, ETHER], step(1, 1.25), () => deep(1)),
-    );
-
-    expect(await run(pool, 30))
-      .not.to.include("too high")
-      .and.not.to.include("too low");
-  });
-});
-
 describe("A jump of a price, under the drafted modes", function () {
   this.timeout(120_000);
 
@@ -174,7 +32,10 @@ describe("A jump of a price, under the drafted modes", function () {
             const pool = aStakedEther(step(100, 100 * factor), { discount });
             if (!isEtherWatched) pool.sources[ETHER]!.exchanges = [];
 
-            expectThroughout((await run(pool, 80, restartAt)).slice(1), factor > 1 ? "too high" : "too low");
+            expectThroughout(
+              (await run(pool, 80, { restartAt })).slice(1),
+              factor > 1 ? "too high" : "too low",
+            );
           }
       });
 
@@ -182,14 +43,14 @@ describe("A jump of a price, under the drafted modes", function () {
       it(`L6 stays a false collapse if ${references} of its references deny it, ${when}`, async () => {
         const pool = aCollapse(references, steady(100), () => deep(100));
 
-        expectThroughout((await run(pool, 100, restartAt)).slice(1), "too low");
+        expectThroughout((await run(pool, 100, { restartAt })).slice(1), "too low");
       });
 
     it(`L6 stays a real collapse after the exchanges that have confirmed it are emptied, ${when}`, async () => {
       const market = step(100, 5);
       const pool = aCollapse(2, market, (minute) => (minute < 10 ? deep(market(minute)) : []));
 
-      expect(await run(pool, 300, restartAt)).not.to.include("too low");
+      expect(await run(pool, 300, { restartAt })).not.to.include("too low");
     });
   }
 
@@ -404,7 +265,7 @@ describe("A jump of a price, under the drafted modes", function () {
       const pool = aCollapse(references, steady(100), () => deep(100));
       pool.prices[ASSET] = (minute) => (minute < 0 ? 100 : minute < 20 ? 5 : 100.5);
 
-      expectThroughout((await run(pool, 120, 90)).slice(21), "right");
+      expectThroughout((await run(pool, 120, { restartAt: 90 })).slice(21), "right");
     });
 
   for (const [price, market] of [
@@ -487,7 +348,9 @@ describe("A jump of a price, under the drafted modes", function () {
           ? aStakedEther(feed, { market })
           : aCollapse(references, market, (minute) => deep(market(minute)));
       pool.prices[ASSET] = feed;
-      const verdicts = await run(pool, errors.length * minutes, dice.pick([1, 2, 3]) * minutes + 5);
+      const verdicts = await run(pool, errors.length * minutes, {
+        restartAt: dice.pick([1, 2, 3]) * minutes + 5,
+      });
 
       for (const [place, error] of errors.entries())
         expect(

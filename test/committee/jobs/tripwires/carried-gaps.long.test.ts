@@ -1,0 +1,93 @@
+import { expect } from "chai";
+import { listDoubts } from "../../../../committee/jobs/tripwires/types.ts";
+import { createDice } from "../../../simulator/dice.ts";
+import { aStakedEther, deep, describeCourse, expectThroughout, run } from "./aJudgingNode.ts";
+import type { JudgingNode } from "./aJudgingNode.ts";
+import { ASSET, ASSETS, DOLLAR, ETHER, steady, step } from "./aScriptedPool.ts";
+import type { Path } from "./aScriptedPool.ts";
+
+describe("A gap in the feed that prices a blind asset and the one that it trades for", function () {
+  this.timeout(120_000);
+
+  for (const factor of [0.55, 0.85, 1.2, 1.6])
+    it(`W9 L6 makes the blind asset wrong by the factor ${factor} too, until it is corrected`, async () => {
+      const fault: Path = (minute) => (minute >= 0 && minute < 30 ? factor : 1);
+      const moved = aStakedEther((minute) => 100 * fault(minute), { discount: 0.01 });
+      const stuck = aStakedEther(steady(100), { market: (minute) => 100 / fault(minute) });
+
+      for (const pool of [moved, stuck]) {
+        const verdicts = await run(pool, 45, { restartAt: 15 });
+
+        expectThroughout(verdicts.slice(6, 30), factor > 1 ? "too high" : "too low");
+        expectThroughout(verdicts.slice(37), "right");
+      }
+    });
+
+  it("W9 L6 is not proven closed when the other asset's sources fail", async () => {
+    const pool = aStakedEther(step(100, 130));
+    pool.sources[ETHER]!.exchanges = [0, 1].map(() =>
+      pool.exchange([ETHER, DOLLAR], steady(100), (minute) => (minute < 15 ? deep(100) : [])),
+    );
+    const verdicts = await run(pool, 40);
+
+    expectThroughout(verdicts.slice(6, 15), "too high");
+    expectThroughout(verdicts.slice(15), "unknown");
+  });
+
+  it("W9 L6 proves nothing where the other asset's rules only alert", async () => {
+    const pool = aStakedEther(step(100, 130));
+    pool.sources[ETHER]!.exchanges.pop();
+
+    expectThroughout((await run(pool, 30)).slice(6), "unknown");
+  });
+
+  it("W9 L6 is none if the other asset has only lost its peg", async () => {
+    const pool = aStakedEther(steady(100), { market: step(100, 80) });
+    pool.sources[ASSET]!.exchanges = [0, 1].map(() =>
+      pool.exchange([ASSET, ETHER], step(1, 1.25), () => deep(1)),
+    );
+
+    expect(await run(pool, 30))
+      .not.to.include("too high")
+      .and.not.to.include("too low");
+  });
+
+  for (let seed = 1; seed <= 24; seed++)
+    it(`W6 W9 is doubted, frozen and accepted as long as the other asset's, whatever sources fail (seed ${seed})`, async () => {
+      const dice = createDice(seed);
+      const feed = dice.pick([70, 89.5, 130]);
+      const failsAt = dice.pick([18, 35]);
+      const worksAgainAt = dice.pick([failsAt + 15, Infinity]);
+      const works = (minute: number): boolean => minute < failsAt || minute >= worksAgainAt;
+
+      const pool = aStakedEther(step(100, feed), { discount: dice.pick([0, 0.01]) });
+      const failure = (["exchanges", "all but a dissenter", "the dollar's feed"] as const)[seed % 3];
+      if (failure === "the dollar's feed")
+        pool.sources[DOLLAR]!.feeds.push(pool.feed((minute) => Number(works(minute))));
+      else
+        pool.sources[ETHER]!.exchanges = [0, 1].map(() =>
+          pool.exchange([ETHER, DOLLAR], steady(100), (minute) => (works(minute) ? deep(100) : [])),
+        );
+      if (failure === "all but a dissenter") pool.sources[ETHER]!.feeds.push(pool.feed(step(100, feed)));
+
+      const isAccepted = dice.chance(0.5);
+      if (isAccepted) pool.named = { ratio: 100 / feed, proposed: 17, executed: 30 };
+
+      const afterLook = ({ watcher, freezes, alerts }: JudgingNode): void => {
+        const doubts = listDoubts({ alerts: alerts.all, assets: watcher.coverage() });
+        const states = {
+          doubted: doubts.flatMap(({ asset, blindAssets = [] }) => [asset, ...blindAssets]),
+          undone: freezes.listUndone(watcher, pool.head).map(({ asset }) => asset),
+          accepted: ASSETS.filter((asset) => freezes.readAccepted({ watcher, asset }).ratio !== 1),
+        };
+
+        for (const [state, assets] of Object.entries(states))
+          if (pool.minute >= 5 && assets.includes(ETHER))
+            expect(assets, `${state} in minute ${pool.minute}, without ${failure}`).to.include(ASSET);
+      };
+      const verdicts = await run(pool, 65, { liftAt: 30, restartAt: dice.pick([25, 40]), afterLook });
+
+      expect(verdicts[16], describeCourse(verdicts)).to.equal(feed > 100 ? "too high" : "too low");
+      if (!isAccepted) expect(verdicts.slice(16), describeCourse(verdicts)).not.to.include("right");
+    });
+});
