@@ -123,7 +123,7 @@ export async function verifyOrder(order: string, source: Source): Promise<readon
   const verdict =
     trip === null ? "The rule does not trip on them." : sentenceOf(evidence.tripwire, name, trip);
   const depth = stepOf("depth", null, "Each signer measured by itself that the cited DEX pools were deep.");
-  const carried = `Each signer measured by itself that this market's asset has the same gap, by DEX pools that pay in ${name}.`;
+  const carried = `Each signer measured by itself that the gap of ${name} carries over to this market's asset.`;
   const subject = carriedTo === undefined ? "this market's asset" : name;
   return [
     stepOf("order", true, found.text),

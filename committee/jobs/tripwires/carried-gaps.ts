@@ -1,23 +1,49 @@
 // Aave prices wstETH as ether's feed times a rate, and wstETH trades for ether. So its exchanges agree with the pool whatever
-// that feed says. Once ether's own sources show a gap, those exchanges count at the price that they give for ether.
+// that feed says. Once ether's gap is proven, those exchanges count at ether's market price, and all sources vote again.
 import type { Hex } from "../../lib/hex.ts";
+import { findCaution } from "./caution.ts";
 import { leastGapOf } from "./gap-limits.ts";
-import { gapOf, highOf, lowOf, marketOf } from "./rules.ts";
-import { rangeOf, roundedSource, voiceOf } from "./sources.ts";
+import { countReferences } from "./modes.ts";
+import type { WatchPlan } from "./plans.ts";
+import { GAP_RULES, gapOf, highOf, lowOf, marketOf } from "./rules.ts";
+import { agree, chooseVoters, rangeOf, roundedSource, voiceOf } from "./sources.ts";
 import type { Asset, Counted, Judgement } from "./sources.ts";
+
+/** One block of a pool, as `judgeSources` has judged it. */
+interface Pool {
+  readonly plan: WatchPlan;
+  readonly assets: ReadonlyMap<Hex, Asset>;
+  readonly judgements: ReadonlyMap<Hex, Judgement>;
+}
+
+/** The market's price of an asset as a multiple of the pool's, and the asset whose own sources prove that. */
+interface ProvenGap {
+  readonly factor: number;
+  readonly origin: Hex;
+}
+
+/** A chain of paying assets is followed this far. */
+const LONGEST_PATH = 3;
+
+const findMarket = (others: readonly Counted[], { price, limits }: Asset): number =>
+  marketOf({ price, others }, limits);
 
 const showGap = (others: readonly Counted[], { price, limits }: Asset): boolean =>
   Math.abs(gapOf({ price, others }, limits)) >= leastGapOf(limits);
 
-/** The market's price as a multiple of the pool's, where independent sources show a gap that has no rival. Otherwise null. */
-function measureGap({ counted, outvoted, flaws, dependent, rivals }: Judgement, asset: Asset): number | null {
-  const others = [...counted, ...outvoted].filter(
-    ({ source }) => flaws.has(source) && !dependent.has(source),
-  );
-  const isShown = rivals.length === 0 && showGap(counted, asset) && showGap(others, asset);
+const lookUp = (asset: Hex, { assets, judgements }: Pool): [Asset, Judgement] => [
+  assets.get(asset) as Asset,
+  judgements.get(asset) as Judgement,
+];
 
-  return isShown ? marketOf({ price: asset.price, others }, asset.limits) / asset.price : null;
-}
+/** The named sources that work, but for exchanges that pay in an asset of `path`: they give the very ratio in question. */
+const listWorking = (
+  { counted, outvoted, flaws, paidIn }: Judgement,
+  path: readonly Hex[],
+): readonly Counted[] =>
+  [...counted, ...outvoted].filter(
+    ({ source }) => flaws.has(source) && !path.includes(paidIn.get(source) ?? "0x"),
+  );
 
 const scale = (one: Counted, factor: number): Counted =>
   roundedSource({
@@ -26,44 +52,82 @@ const scale = (one: Counted, factor: number): Counted =>
     ...(one.range && { range: rangeOf(lowOf(one) * factor, highOf(one) * factor) }),
   });
 
-/**
- * W9: gives a blind asset the gap that its exchanges show at the market's price of the asset that they pay in. Where that
- * price is in doubt or cannot be checked, their agreeing proves nothing.
- */
-export function carryGaps(
-  judgements: ReadonlyMap<Hex, Judgement>,
-  assets: ReadonlyMap<Hex, Asset>,
-): ReadonlyMap<Hex, Judgement> {
-  const gaps = [...judgements].flatMap(([paidIn, judgement]) => {
-    const factor = measureGap(judgement, assets.get(paidIn) as Asset);
+/** @param path the assets whose prices are in question already */
+function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
+  const [own, judgement] = lookUp(asset, pool);
+  const vote = (all: readonly Counted[]): readonly Counted[] => chooseVoters(all, judgement.dependent, own);
+  const plain = listWorking(judgement, path);
 
-    return factor === null ? [] : { paidIn, factor };
+  const converted = plain.map((one) => {
+    const said = own.sources.find(({ source }) => source === one.source);
+    const paidIn = judgement.dependent.has(one.source) ? said?.paidIn : undefined;
+    const gap = paidIn && proveGap(paidIn, pool, [...path, asset]);
+    const unwidened = said && voiceOf(said, own.limits).counted;
+
+    return gap && unwidened ? { one: scale(unwidened, gap.factor), origin: gap.origin } : { one };
   });
+  const all = converted.map(({ one }) => one);
+  const carriedFrom = converted.find(({ origin }) => origin !== undefined)?.origin;
+  if (carriedFrom === undefined && path.length === 0) return judgement;
 
-  const isDoubted = (asset: Hex | undefined): boolean => {
-    const judgement = asset && judgements.get(asset);
+  // Where the result is the same, the asset's own sources stay its evidence, and the converted ones only bear them out.
+  const isSame = carriedFrom === undefined || agree(findMarket(vote(plain), own), findMarket(vote(all), own));
+  const counted = vote(isSame ? plain : all);
+  const outvoted = all.filter(({ source }) => counted.every((one) => one.source !== source));
 
-    return judgement ? judgement.isLost || showGap(judgement.counted, assets.get(asset) as Asset) : false;
+  return { ...judgement, counted, outvoted, ...(!isSame && { carriedFrom, rivals: [], isLost: false }) };
+}
+
+/** A gap is proven if it would order a freeze once it has lasted, or if it is carried over from such a gap. */
+function proveGap(asset: Hex, pool: Pool, path: readonly Hex[]): ProvenGap | undefined {
+  const { plan, assets } = pool;
+  const own = assets.get(asset);
+  if (own === undefined || path.length > LONGEST_PATH) return undefined;
+
+  const { counted, outvoted, rivals, carriedFrom } = voteAgain(asset, pool, path);
+  const market = findMarket(counted, own);
+  if (carriedFrom !== undefined) return { factor: market / own.price, origin: carriedFrom };
+
+  const isActing = GAP_RULES.some((rule) => plan.modeOf(asset, rule) === "act");
+  if (!isActing || rivals.length > 0 || !showGap(counted, own)) return undefined;
+
+  const trip = { found: own.price, expected: market, evidence: [] };
+  const references = countReferences(plan.sourcesOf(asset));
+  const setting = {
+    limits: own.limits,
+    references,
+    working: [...counted, ...outvoted],
+    isFreezeOfPool: false,
+  };
+  const isDoubted = plan.isCautious && findCaution("price-gap", trip, setting) !== null;
+
+  return isDoubted ? undefined : { factor: market / own.price, origin: asset };
+}
+
+/** Whether a blind asset's exchanges all pay in assets whose prices are in doubt, or cannot be checked. */
+function isUnproven(asset: Hex, pool: Pool, path: readonly Hex[]): boolean {
+  const [, judgement] = lookUp(asset, pool);
+  const paying = listWorking(judgement, path).map(({ source }) => judgement.paidIn.get(source));
+
+  const isInDoubt = (paidIn: Hex | undefined): boolean => {
+    if (paidIn === undefined || !pool.assets.has(paidIn)) return false;
+
+    const [own, { isLost, counted }] = lookUp(paidIn, pool);
+
+    return isLost || showGap(counted, own) || isUnproven(paidIn, pool, [...path, asset]);
   };
 
-  const carry = (judgement: Judgement, own: Asset): Judgement => {
-    if (!judgement.isBlind || showGap(judgement.counted, own)) return judgement;
+  return judgement.isBlind && path.length < LONGEST_PATH && paying.length > 0 && paying.every(isInDoubt);
+}
 
-    for (const { paidIn, factor } of gaps) {
-      const counted = own.sources
-        .filter((said) => said.paidIn === paidIn)
-        .flatMap((said) => voiceOf(said, own.limits).counted ?? [])
-        .map((one) => scale(one, factor));
+/** W9: an exchange that depends on an asset's own feed counts at the proven market price of the asset that it pays in. */
+export function carryGaps(pool: Pool): ReadonlyMap<Hex, Judgement> {
+  const carry = (asset: Hex): Judgement => {
+    const judgement = voteAgain(asset, pool, []);
+    const provesNothing = judgement.carriedFrom === undefined && isUnproven(asset, pool, []);
 
-      if (showGap(counted, own))
-        return { ...judgement, counted, outvoted: [], isLost: false, carriedFrom: paidIn };
-    }
-
-    const { counted, paidIn } = judgement;
-    const isUnproven = counted.length > 0 && counted.every(({ source }) => isDoubted(paidIn.get(source)));
-
-    return isUnproven ? { ...judgement, isUnproven } : judgement;
+    return provesNothing ? { ...judgement, isUnproven: true } : judgement;
   };
 
-  return new Map([...judgements].map(([asset, one]) => [asset, carry(one, assets.get(asset) as Asset)]));
+  return new Map([...pool.judgements.keys()].map((asset) => [asset, carry(asset)]));
 }

@@ -45,7 +45,7 @@ const evidenceSchema = z.strictObject({
   tripwire: z.enum(RULE_NAMES),
   pool: address,
   asset: address,
-  /** Set where the order is for this asset, which trades for the mispriced one and has no independent source. */
+  /** Set where the order is for this asset, to which the gap was carried over. */
   carriedTo: address.optional(),
   sources: sourcesSchema,
   lentFeed: address.optional(),

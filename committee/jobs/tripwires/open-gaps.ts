@@ -183,7 +183,8 @@ export class OpenGaps {
       // An operator can also end a doubt by switching the asset's rules on gaps off.
       const isOff = watcher.leastGapOf(gap.alert.asset) === Infinity;
       const isBack = gap.isOfLeader === true && watcher.judgementOf(gap.alert.asset)?.isNearLeader === true;
-      const isCarried = gap.carriedFrom !== undefined && this.isOpen({ pool, asset: gap.carriedFrom });
+      const origin = gap.carriedFrom && all.get(keyOf({ pool, asset: gap.carriedFrom }));
+      const isCarried = origin?.isOpen === true && origin.carriedFrom === undefined;
       if (isOff || isBack || (!isCarried && measure(watcher, gap)?.isClosed === true))
         gaps.set(key, { ...gap, isOpen: false });
     }

@@ -17,7 +17,7 @@ export interface Seen extends Reading {
   readonly isLost?: true;
   /** Set where the price of these paying assets or feeds would explain the gap as well. */
   readonly rivals?: readonly Hex[];
-  /** Set where the gap shows only at the market's price of this paying asset. */
+  /** Set where exchanges count at the market's price of their paying asset: the asset whose sources prove that price. */
   readonly carriedFrom?: Hex;
 }
 
@@ -42,7 +42,7 @@ export function readingsOf(
       .filter((said) => !repeatsRawPrice(said, rawPrice)),
   });
   const trusted = new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)]));
-  const judgements = carryGaps(judgeSources(trusted), trusted);
+  const judgements = carryGaps({ plan, assets: trusted, judgements: judgeSources(trusted) });
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
     const { price, rawPrice = NaN, supply, escrow, backing, cash, markets } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);

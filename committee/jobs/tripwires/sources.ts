@@ -78,9 +78,9 @@ export interface Judgement {
   readonly isNearLeader: boolean | undefined;
   /** Whether those bounds are all that shows a gap. */
   readonly isJudgedByLeader: boolean;
-  /** Set where the counted exchanges pay in this asset, and are converted at its market price (`carryGaps`). */
+  /** Set where the gap of this asset was carried over to the exchanges (`carryGaps`). */
   readonly carriedFrom?: Hex;
-  /** Set where they show no gap, but all pay in assets whose own prices are in doubt. */
+  /** Set where the exchanges are all there is, and pay in assets whose own prices are in doubt. */
   readonly isUnproven?: true;
 }
 
@@ -147,7 +147,7 @@ export function judgeSources(assets: ReadonlyMap<Hex, Asset>): ReadonlyMap<Hex, 
       const paid = paidIn && assets.get(paidIn);
       return paid ? widened(voice, errorOf(paid, heard.get(paidIn) ?? [], asset, own.restsOn)) : voice;
     });
-    const named = chooseVoters(voices, own);
+    const named = chooseVoters(countedOf(voices), listDependent(voices), own);
     const isBlind = !canJudge(countedOf(voices.filter(({ isIndependent }) => isIndependent)), own);
     const isJudged = canJudge(named, own);
 
@@ -176,7 +176,7 @@ export function judgeSources(assets: ReadonlyMap<Hex, Asset>): ReadonlyMap<Hex, 
         ),
       ),
       flaws: new Map(voices.map((voice) => [voice.said.source, flawOf(voice)])),
-      dependent: new Set(voices.filter(({ isIndependent }) => !isIndependent).map(({ said }) => said.source)),
+      dependent: listDependent(voices),
       isBlind,
       isLost: voices.length > 0 && !hasGap && (judgesFeed ? isBlind : !isJudged),
       rivals: hasGap ? findRivals(gap, comparisons) : [],
@@ -201,6 +201,9 @@ function findLeadersBounds({ price, sources, limits }: Asset): Counted | undefin
 const countedOf = (voices: readonly Voice[]): readonly Counted[] =>
   voices.flatMap(({ counted }) => counted ?? []).map(roundedSource);
 
+const listDependent = (voices: readonly Heard[]): ReadonlySet<Hex> =>
+  new Set(voices.filter(({ isIndependent }) => !isIndependent).map(({ said }) => said.source));
+
 const flawOf = ({ flaw, isIndependent }: Heard): Flaw | null =>
   !isIndependent && (flaw === null || flaw === "shallow") ? "dependent" : flaw;
 
@@ -208,9 +211,12 @@ const flawOf = ({ flaw, isIndependent }: Heard): Flaw | null =>
  * Only the independent sources vote on the pool's feed, and all vote on what else the price assumes, such as a rate or a peg.
  * Gives the voters of the vote that finds the wider gap.
  */
-function chooseVoters(voices: readonly Heard[], { price, limits }: Asset): readonly Counted[] {
-  const all = countedOf(voices);
-  const independent = countedOf(voices.filter(({ isIndependent }) => isIndependent));
+export function chooseVoters(
+  all: readonly Counted[],
+  dependent: ReadonlySet<Hex>,
+  { price, limits }: Asset,
+): readonly Counted[] {
+  const independent = all.filter(({ source }) => !dependent.has(source));
   const widthOf = (others: readonly Counted[]) => Math.abs(gapOf({ price, others }, limits));
 
   return widthOf(independent) > Math.max(AGREEING, widthOf(all)) ? independent : all;
@@ -286,7 +292,10 @@ function errorOf(paid: Asset, voices: readonly Heard[], judged: Hex, judgedFeeds
   const heard = voices.filter(
     ({ said, feeds }) => said.paidIn !== judged && feeds.isDisjointFrom(judgedFeeds),
   );
-  const market = marketOf({ price, others: chooseVoters(heard, paid) }, limits);
+  const market = marketOf(
+    { price, others: chooseVoters(countedOf(heard), listDependent(heard), paid) },
+    limits,
+  );
   const isHigher = ({ said, counted }: Voice) =>
     said.kind === "feed" && counted !== null && counted.price > price && !agree(counted.price, price);
   const isWrong = !agree(market, price) && (market < price || (market > price && heard.some(isHigher)));

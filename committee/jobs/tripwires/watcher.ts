@@ -328,14 +328,19 @@ export class Watcher {
   }
 }
 
+const findOrigin = ({ evidence }: Trip<Seen>): Hex | undefined =>
+  evidence.findLast(({ carriedFrom }) => carriedFrom !== undefined)?.carriedFrom;
+
 /** A gap that is carried over from a paying asset acts only if that asset's does. */
 function addCause(finding: Finding, all: readonly Finding[]): Finding {
   const { rule, mode, trip } = finding;
-  const from = trip.evidence.findLast(({ carriedFrom }) => carriedFrom !== undefined)?.carriedFrom;
+  const from = findOrigin(trip);
   if (from === undefined || mode !== "act" || !GAP_RULES.includes(rule)) return finding;
 
-  const cause = all.find((one) => one.asset === from && one.mode === "act" && GAP_RULES.includes(one.rule));
-  const caution = "The gap shows only in the asset that its DEX pools pay in, and no rule acts on that one.";
+  const cause = all
+    .filter((one) => one.asset === from && findOrigin(one.trip) === undefined)
+    .find((one) => one.mode === "act" && GAP_RULES.includes(one.rule));
+  const caution = "The gap rests on that of a quote asset, on which no rule acts yet.";
 
   return cause === undefined ? { ...finding, mode: "alert", caution } : { ...finding, cause };
 }

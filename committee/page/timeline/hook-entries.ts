@@ -138,7 +138,7 @@ async function readEvidence(
 
   const evidence = evidenceIn(reason);
   const trip = evidence && tripOf(evidence);
-  const subject = evidence?.carriedTo === undefined ? name : `the quote asset of ${name}`;
+  const subject = evidence?.carriedTo === undefined ? name : `a quote asset of ${name}`;
 
   return evidence && trip && sentenceOf(evidence.tripwire, subject, trip);
 }

@@ -428,7 +428,7 @@ export const GUARANTEES: Readonly<Record<string, readonly [promise: string, enfo
     "`judgeSources`, `Watcher.isBlind`",
   ],
   W9: [
-    "When one feed breaks, every asset that it prices trips or was shown as blind before. A blind asset trips too if its DEX pools pay in one that does. No other asset is frozen if the quote assets of its DEX pools have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
+    "When one feed breaks, every asset that it prices trips or was shown as blind before. A DEX pool that depends on that feed counts at the proven market price of its quote asset. No other asset is frozen if the quote assets of its DEX pools have sources too: where two assets cannot be told apart, the rule only alerts and says so.",
     "`judgeSources`, `findRivals`, `carryGaps`",
   ],
   W10: ["A source that reverts or uses up its gas stops the check of no other asset.", "`askAround`"],

@@ -12,7 +12,7 @@ import type { Finding, Watcher } from "../watcher.ts";
 /** Times are in unix seconds. */
 export interface PriceJump {
   readonly trusted: number;
-  /** When sound sources last moved it. */
+  /** When sound sources last moved it, or first confirmed it. */
   readonly provenAt: number;
   /** The pool's highest price in the day before the jump, but for earlier pumps. Only a leap above it is a pump. */
   readonly ceiling: number;
@@ -188,12 +188,12 @@ export function followMarket(jump: PriceJump, subject: Subject): PriceJump {
   const prices = window.map(({ price }) => price);
   const trusted = Math.min(Math.max(jump.trusted, Math.min(...prices)), Math.max(...prices));
 
-  return agree(trusted, jump.trusted) ? jump : { ...jump, trusted, provenAt };
+  return agree(trusted, jump.trusted) && jump.provenAt > 0 ? jump : { ...jump, trusted, provenAt };
 }
 
 /**
  * Ends the jump if the price has come near the trusted one, or if the DAO has accepted it since its last move. Until sound
- * sources move the trusted price, it may have been a false dip itself, so a price from there up to the ceiling is as good.
+ * sources confirm or move the trusted price, it may have been a false dip itself, so a price from there up to the ceiling is as good.
  */
 export function tryToEnd(jump: PriceJump, acceptedAt: number, subject: Subject): PriceJump {
   const last = held(readSeries(subject), subject.watcher.plan.limitsOf(subject.asset));

@@ -18,10 +18,16 @@ const named = (name: string): Hex => lowerHex(`0x${id(name).slice(-40)}`);
 /** The asset under test, and two that exchange pools pay in. */
 export const ASSETS = [named("asset"), named("dollar"), named("ether")] as const;
 export const [ASSET, DOLLAR, ETHER] = ASSETS;
+/** Another asset on the same feed, which `addSibling` lists. */
+export const SIBLING = named("sibling");
 export const [POOL, GUARDIAN] = [named("pool"), named("guardian")];
 /** The pool's source of the asset is an adapter over this feed. */
 export const OWN_FEED = named("own feed");
-const [ADAPTER, MULTICALL] = [named("adapter"), named("multicall")];
+const [ADAPTER, SIBLING_ADAPTER, MULTICALL] = [
+  named("adapter"),
+  named("sibling's adapter"),
+  named("multicall"),
+];
 
 /** A block comes every minute. Minute 0 is this block, and the chain is older than any feed's memory. */
 const [ORIGIN, ORIGIN_SECONDS] = [100_000, 1_700_000_000];
@@ -66,6 +72,7 @@ export class ScriptedPool {
   /** For how many minutes the endpoint keeps a block's state. */
   memory = Infinity;
   minute = -1;
+  readonly #assets: Hex[] = [...ASSETS];
   readonly #views = new Map<string, Views[string]>();
 
   constructor() {
@@ -74,10 +81,11 @@ export class ScriptedPool {
       "ADDRESSES_PROVIDER()": () => [POOL],
       "getPriceOracle()": () => [POOL],
       "getPoolConfigurator()": () => [POOL],
-      "getReservesList()": () => [32, ASSETS.length, ...ASSETS],
+      "getReservesList()": () => [32, this.#assets.length, ...this.#assets],
       "getAssetPrice(address)": (minute, asset) => [answerOf(priceOf(asset, minute))],
       "getSourceOfAsset(address)": (_, asset) => {
         if (asset === BigInt(ASSET)) return [ADAPTER];
+        if (asset === BigInt(SIBLING)) return [SIBLING_ADAPTER];
         return [this.isStakedEther && asset === BigInt(ETHER) ? OWN_FEED : 0];
       },
     });
@@ -95,6 +103,15 @@ export class ScriptedPool {
     for (const asset of ASSETS)
       this.#deploy(asset, { "decimals()": () => [18], "totalSupply()": () => [10n ** 27n] });
     this.feed((minute) => this.prices[ASSET]!(minute), { address: OWN_FEED });
+  }
+
+  addSibling(exchanges: Hex[]): void {
+    this.#assets.push(SIBLING);
+    this.prices[SIBLING] = (minute) => this.prices[ASSET]!(minute);
+    this.sources[SIBLING] = { feeds: [], exchanges };
+
+    this.#deploy(SIBLING, { "decimals()": () => [18], "totalSupply()": () => [10n ** 27n] });
+    this.#deploy(SIBLING_ADAPTER, { "ASSET_TO_USD_AGGREGATOR()": () => [OWN_FEED] });
   }
 
   /** A feed that reports every `heartbeat` minutes, for the last time at `last`. Its newest report has the present price. */

@@ -1,9 +1,10 @@
 import { expect } from "chai";
 import { listDoubts } from "../../../../committee/jobs/tripwires/types.ts";
+import type { Hex } from "../../../../committee/lib/hex.ts";
 import { createDice } from "../../../simulator/dice.ts";
 import { aStakedEther, deep, describeCourse, expectThroughout, run } from "./aJudgingNode.ts";
 import type { JudgingNode } from "./aJudgingNode.ts";
-import { ASSET, ASSETS, DOLLAR, ETHER, steady, step } from "./aScriptedPool.ts";
+import { ASSET, ASSETS, DOLLAR, ETHER, SIBLING, steady, step } from "./aScriptedPool.ts";
 import type { Path } from "./aScriptedPool.ts";
 
 describe("A gap in the feed that prices a blind asset and the one that it trades for", function () {
@@ -34,11 +35,11 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
     expectThroughout(verdicts.slice(15), "unknown");
   });
 
-  it("W9 L6 proves nothing where the other asset's rules only alert", async () => {
+  it("W9 L6 proves no error where the other asset's rules only alert", async () => {
     const pool = aStakedEther(step(100, 130));
     pool.sources[ETHER]!.exchanges.pop();
 
-    expectThroughout((await run(pool, 30)).slice(6), "unknown");
+    expect(await run(pool, 30)).not.to.include("too high");
   });
 
   it("W9 L6 is none if the other asset has only lost its peg", async () => {
@@ -51,6 +52,29 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
       .not.to.include("too high")
       .and.not.to.include("too low");
   });
+
+  for (let seed = 1; seed <= 40; seed++)
+    it(`W3 W9 L6 is judged by the true price, with any quote assets, depegs and accepted discount (seed ${seed})`, async () => {
+      const dice = createDice(seed);
+      const feed = dice.pick([60, 70, 100, 130]);
+      const sibling = dice.pick([1, 1, 0.8]);
+      const share = dice.pick([1, 0.99, 0.92, 0.88, sibling]);
+
+      const pool = aStakedEther((minute) => (minute < 20 ? 100 : feed));
+      const ratios = { [ETHER]: share, [SIBLING]: share / sibling, [DOLLAR]: 100 * share };
+      const open = (pair: readonly [Hex, Hex], ratio: number): Hex =>
+        pool.exchange(pair, steady(ratio), () => deep(ratio));
+      const quotes = Array.from({ length: dice.pick([2, 3]) }, () =>
+        dice.pick([ETHER, ETHER, SIBLING, DOLLAR]),
+      );
+      pool.addSibling([0, 1].map(() => open([SIBLING, ETHER], sibling)));
+      pool.sources[ASSET]!.exchanges = quotes.map((quote) => open([ASSET, quote], ratios[quote]!));
+      if (share < 0.95) pool.named = { ratio: share, proposed: 2, executed: 10 };
+
+      const verdicts = await run(pool, 45, { liftAt: 10 });
+
+      expectThroughout(verdicts.slice(37), feed === 100 ? "right" : feed > 100 ? "too high" : "too low");
+    });
 
   for (let seed = 1; seed <= 24; seed++)
     it(`W6 W9 is doubted, frozen and accepted as long as the other asset's, whatever sources fail (seed ${seed})`, async () => {

@@ -136,6 +136,14 @@ describe("A jump of a price, under the drafted modes", function () {
     expectThroughout(verdicts.slice(21), "unknown");
   });
 
+  it("L6 goes on at the day's highest price, if sources that have failed since had confirmed a lower one", async () => {
+    const market: Path = (minute) => (minute < -300 ? 100 : minute < -200 ? 75 : 55);
+    const pool = aCollapse(2, market, (minute) => (minute < 15 ? deep(market(minute)) : []));
+    pool.prices[ASSET] = (minute) => (minute < 0 ? market(minute) : minute < 20 ? 300 : 100);
+
+    expectThroughout((await run(pool, 90)).slice(2), "too high");
+  });
+
   it("L6 is too low while the feed climbs back after a flash crash", async () => {
     const market: Path = (minute) => (minute >= 0 && minute < 10 ? 5 : 100);
     const pool = aCollapse(2, market, (minute) => deep(market(minute)));
