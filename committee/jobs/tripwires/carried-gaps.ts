@@ -16,9 +16,10 @@ interface Pool {
   readonly judgements: ReadonlyMap<Hex, Judgement>;
 }
 
-/** The market's price of an asset as a multiple of the pool's, and the asset whose own sources prove that. */
+/** The market's price of an asset as a multiple of the pool's, at least and at most, and the asset whose sources prove that. */
 interface ProvenGap {
-  readonly factor: number;
+  readonly low: number;
+  readonly high: number;
   readonly origin: Hex;
 }
 
@@ -45,12 +46,20 @@ const listWorking = (
     ({ source }) => flaws.has(source) && !path.includes(paidIn.get(source) ?? "0x"),
   );
 
-const scale = (one: Counted, factor: number): Counted =>
-  roundedSource({
-    ...one,
-    price: one.price * factor,
-    ...(one.range && { range: rangeOf(lowOf(one) * factor, highOf(one) * factor) }),
-  });
+/** W2: an exchange that is sold out only bounds the market's price. */
+function measureGap(voters: readonly Counted[], own: Asset, origin: Hex): ProvenGap {
+  const market = findMarket(voters, own);
+  const decisive = voters.find(({ range }) => range?.includes(market)) ?? { price: market, depthUsd: null };
+
+  return { low: lowOf(decisive) / own.price, high: highOf(decisive) / own.price, origin };
+}
+
+function scale(one: Counted, gap: ProvenGap): Counted {
+  const [low, high] = [lowOf(one) * gap.low, highOf(one) * gap.high];
+  const price = one.price * (gap.low || gap.high);
+
+  return roundedSource({ ...one, price, ...(low !== high && { range: rangeOf(low, high) }) });
+}
 
 /** @param path the assets whose prices are in question already */
 function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
@@ -64,7 +73,7 @@ function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
     const gap = paidIn && proveGap(paidIn, pool, [...path, asset]);
     const unwidened = said && voiceOf(said, own.limits).counted;
 
-    return gap && unwidened ? { one: scale(unwidened, gap.factor), origin: gap.origin } : { one };
+    return gap && unwidened ? { one: scale(unwidened, gap), origin: gap.origin } : { one };
   });
   const all = converted.map(({ one }) => one);
   const carriedFrom = converted.find(({ origin }) => origin !== undefined)?.origin;
@@ -75,7 +84,11 @@ function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
   const counted = vote(isSame ? plain : all);
   const outvoted = all.filter(({ source }) => counted.every((one) => one.source !== source));
 
-  return { ...judgement, counted, outvoted, ...(!isSame && { carriedFrom, rivals: [], isLost: false }) };
+  if (isSame) return { ...judgement, counted, outvoted };
+
+  const uncarried = judgement.rivals.length === 0 ? judgement.counted : [];
+
+  return { ...judgement, counted, outvoted, carriedFrom, uncarried, rivals: [], isLost: false };
 }
 
 /** A gap is proven if it would order a freeze once it has lasted, or if it is carried over from such a gap. */
@@ -85,13 +98,12 @@ function proveGap(asset: Hex, pool: Pool, path: readonly Hex[]): ProvenGap | und
   if (own === undefined || path.length > LONGEST_PATH) return undefined;
 
   const { counted, outvoted, rivals, carriedFrom } = voteAgain(asset, pool, path);
-  const market = findMarket(counted, own);
-  if (carriedFrom !== undefined) return { factor: market / own.price, origin: carriedFrom };
+  if (carriedFrom !== undefined) return measureGap(counted, own, carriedFrom);
 
   const isActing = GAP_RULES.some((rule) => plan.modeOf(asset, rule) === "act");
   if (!isActing || rivals.length > 0 || !showGap(counted, own)) return undefined;
 
-  const trip = { found: own.price, expected: market, evidence: [] };
+  const trip = { found: own.price, expected: findMarket(counted, own), evidence: [] };
   const references = countReferences(plan.sourcesOf(asset));
   const setting = {
     limits: own.limits,
@@ -101,7 +113,7 @@ function proveGap(asset: Hex, pool: Pool, path: readonly Hex[]): ProvenGap | und
   };
   const isDoubted = plan.isCautious && findCaution("price-gap", trip, setting) !== null;
 
-  return isDoubted ? undefined : { factor: market / own.price, origin: asset };
+  return isDoubted ? undefined : measureGap(counted, own, asset);
 }
 
 /** Whether a blind asset's exchanges all pay in assets whose prices are in doubt, or cannot be checked. */

@@ -4,6 +4,7 @@ import { openNotes } from "../../pool/store.ts";
 import type { NoteStore, Notes } from "../../pool/store.ts";
 import { endFreezeIn } from "./incidents.ts";
 import { gapOf, highOf, isGapRule, lowOf, marketOf } from "./rules.ts";
+import { agree } from "./sources.ts";
 import type { Counted } from "./sources.ts";
 import type { AlertPrices, AlertState } from "./types.ts";
 import type { Watcher } from "./watcher.ts";
@@ -23,7 +24,7 @@ interface Gap {
   readonly dissenters: readonly Hex[];
   /** Set while only the bounds of the coin that the asset follows have shown the gap. A price within them ends it. */
   readonly isOfLeader?: true;
-  /** The paying asset from which the gap was carried over. It stays open for as long as that asset's does. */
+  /** The paying asset from which the gap was carried over. */
   readonly carriedFrom?: Hex;
 }
 
@@ -121,6 +122,17 @@ function measure(watcher: Watcher, gap: Gap): { prices: AlertPrices; isClosed: b
   return isConfirmed ? { prices: now.quote(eligible), isClosed: true } : null;
 }
 
+/** While the gap from which it was carried over is open, only a price that is converted at that asset's market closes it. */
+function isClosed(watcher: Watcher, gap: Gap, origin: Gap | undefined): boolean {
+  const now = measure(watcher, gap);
+  if (now?.isClosed !== true) return false;
+  if (origin?.isOpen !== true || origin.carriedFrom !== undefined) return true;
+
+  const isConverted = watcher.judgementOf(gap.alert.asset)?.carriedFrom !== undefined;
+
+  return isConverted && agree(now.prices.poolUsd, now.prices.referenceUsd);
+}
+
 /**
  * The gaps that have tripped and were not seen to close. A rule also stops tripping when its sources fail or are removed, so
  * only sources as good as those that saw the gap can end the doubt. The gaps are stored, because a restart proves nothing.
@@ -184,9 +196,7 @@ export class OpenGaps {
       const isOff = watcher.leastGapOf(gap.alert.asset) === Infinity;
       const isBack = gap.isOfLeader === true && watcher.judgementOf(gap.alert.asset)?.isNearLeader === true;
       const origin = gap.carriedFrom && all.get(keyOf({ pool, asset: gap.carriedFrom }));
-      const isCarried = origin?.isOpen === true && origin.carriedFrom === undefined;
-      if (isOff || isBack || (!isCarried && measure(watcher, gap)?.isClosed === true))
-        gaps.set(key, { ...gap, isOpen: false });
+      if (isOff || isBack || isClosed(watcher, gap, origin)) gaps.set(key, { ...gap, isOpen: false });
     }
 
     const changes = [...gaps].filter(([key, gap]) => JSON.stringify(gap) !== JSON.stringify(all.get(key)));

@@ -19,6 +19,8 @@ export interface Seen extends Reading {
   readonly rivals?: readonly Hex[];
   /** Set where exchanges count at the market's price of their paying asset: the asset whose sources prove that price. */
   readonly carriedFrom?: Hex;
+  /** Then: the second prices that would count without that. */
+  readonly uncarried?: readonly Counted[];
 }
 
 /** The stand-in may be the very feed that a bound holds back. It would make the bounded price look wrong (W1). */
@@ -64,7 +66,14 @@ export function readingsOf(
         supplied: rounded(one.supplied),
       }))
       .filter((one) => one.price * one.rate > 0 && one.supplied >= 0);
-    const { counted, isLost, isUnproven, rivals, carriedFrom } = judgements.get(asset) as Judgement;
+    const {
+      counted,
+      isLost,
+      isUnproven,
+      rivals,
+      carriedFrom,
+      uncarried = [],
+    } = judgements.get(asset) as Judgement;
 
     return {
       ...when,
@@ -72,7 +81,7 @@ export function readingsOf(
       ...(valued.length > 0 && { markets: valued }),
       ...((isLost || isUnproven) && { isLost: true }),
       ...(rivals.length > 0 && { rivals }),
-      ...(carriedFrom && { carriedFrom }),
+      ...(carriedFrom && { carriedFrom, uncarried }),
       ...Object.fromEntries(known.map(([name, value]) => [name, rounded(value)])),
     };
   };

@@ -80,6 +80,8 @@ export interface Judgement {
   readonly isJudgedByLeader: boolean;
   /** Set where the gap of this asset was carried over to the exchanges (`carryGaps`). */
   readonly carriedFrom?: Hex;
+  /** Then: what would count without that, unless it had a rival. */
+  readonly uncarried?: readonly Counted[];
   /** Set where the exchanges are all there is, and pay in assets whose own prices are in doubt. */
   readonly isUnproven?: true;
 }

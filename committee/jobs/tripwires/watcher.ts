@@ -6,6 +6,7 @@ import { Past } from "../../pool/past.ts";
 import { NO_STORE } from "../../pool/store.ts";
 import type { NoteStore } from "../../pool/store.ts";
 import type { NewsByAsset } from "./bounds.ts";
+import { applyRule, findOrigin } from "./carried-trips.ts";
 import { findCaution } from "./caution.ts";
 import { describeCoverage, hasLostSources, isBlind, isFreezeOfPool, rulesOn } from "./coverage.ts";
 import type { Sight } from "./coverage.ts";
@@ -20,7 +21,7 @@ import { judgeRawPrice } from "./raw-price.ts";
 import { readingsOf } from "./readings.ts";
 import type { Seen } from "./readings.ts";
 import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
-import { GAP_RULES, PRICE_RULES, RULE_NAMES, RULES } from "./rules.ts";
+import { GAP_RULES, PRICE_RULES, RULE_NAMES } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import type { Mode } from "./settings.ts";
 import { listSoldOut } from "./sold-out.ts";
@@ -242,7 +243,7 @@ export class Watcher {
       if (mode === "off") return [];
 
       const series = PRICE_RULES.includes(rule) ? settled : all;
-      const trip = RULES[rule](series, limits) ?? judgeRawPrice(rule, series, limits);
+      const trip = applyRule(rule, series, limits) ?? judgeRawPrice(rule, series, limits);
       if (trip === null) return [];
 
       const rivals = GAP_RULES.includes(rule) ? this.#nameRivals(trip) : [];
@@ -327,9 +328,6 @@ export class Watcher {
     this.#history.begin(recalled, head, this.#longestSeconds);
   }
 }
-
-const findOrigin = ({ evidence }: Trip<Seen>): Hex | undefined =>
-  evidence.findLast(({ carriedFrom }) => carriedFrom !== undefined)?.carriedFrom;
 
 /** A gap that is carried over from a paying asset acts only if that asset's does. */
 function addCause(finding: Finding, all: readonly Finding[]): Finding {

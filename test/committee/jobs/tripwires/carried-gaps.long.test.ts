@@ -5,7 +5,12 @@ import { createDice } from "../../../simulator/dice.ts";
 import { aStakedEther, deep, describeCourse, expectThroughout, run } from "./aJudgingNode.ts";
 import type { JudgingNode } from "./aJudgingNode.ts";
 import { ASSET, ASSETS, DOLLAR, ETHER, SIBLING, steady, step } from "./aScriptedPool.ts";
-import type { Path } from "./aScriptedPool.ts";
+import type { Path, Position, ScriptedPool } from "./aScriptedPool.ts";
+
+const WIDE: readonly Position[] = [{ from: 0.1, to: 10, usd: 5e6 }];
+
+const openTwo = (pool: ScriptedPool, pair: readonly [Hex, Hex], ratio: Path, positions = WIDE): Hex[] =>
+  [0, 1].map(() => pool.exchange(pair, ratio, () => positions));
 
 describe("A gap in the feed that prices a blind asset and the one that it trades for", function () {
   this.timeout(120_000);
@@ -51,6 +56,46 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
     expect(await run(pool, 30))
       .not.to.include("too high")
       .and.not.to.include("too low");
+  });
+
+  for (const lastBid of [0.9, 0.8])
+    it(`W2 W9 is none if the other asset collapses, and its exchanges sell out at ${lastBid}`, async () => {
+      const pool = aStakedEther(steady(100));
+      pool.addSibling(
+        openTwo(pool, [SIBLING, ETHER], step(1, lastBid - 0.003), [{ from: lastBid, to: 1.1, usd: 5e6 }]),
+      );
+      pool.sources[ASSET]!.exchanges = openTwo(pool, [ASSET, SIBLING], step(1, 2));
+
+      expect(await run(pool, 25))
+        .not.to.include("too high")
+        .and.not.to.include("too low");
+    });
+
+  it("W9 L6 that has not tripped delays no hold for the blind asset's own depeg", async () => {
+    const crash: Path = (minute) => 100 * 0.978 ** Math.min(Math.max(minute + 5, 0), 20);
+    const late = aStakedEther((minute) => crash(minute - 4), { market: crash });
+
+    for (const pool of [late, aStakedEther(steady(100), { market: step(100, 92) })]) {
+      pool.sources[ASSET]!.exchanges = openTwo(pool, [ASSET, ETHER], step(1, 0.4));
+
+      expectThroughout((await run(pool, 25)).slice(1), "too high");
+    }
+  });
+
+  it("W9 L6 keeps no doubt on a blind asset that has recovered, although the other one has not", async () => {
+    const own: Path = (minute) => (minute >= 0 && minute < 20 ? 0.7 : 1);
+    const sibling = step(1, 0.88);
+    const pool = aStakedEther(steady(100));
+    pool.addSibling(openTwo(pool, [SIBLING, ETHER], sibling));
+    pool.sources[ASSET]!.exchanges = openTwo(
+      pool,
+      [ASSET, SIBLING],
+      (minute) => own(minute) / sibling(minute),
+    );
+    const verdicts = await run(pool, 40);
+
+    expectThroughout(verdicts.slice(6, 20), "too high");
+    expectThroughout(verdicts.slice(26), "right");
   });
 
   for (let seed = 1; seed <= 40; seed++)
