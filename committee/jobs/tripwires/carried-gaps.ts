@@ -3,17 +3,19 @@
 import type { Hex } from "../../lib/hex.ts";
 import { findCaution } from "./caution.ts";
 import { leastGapOf } from "./gap-limits.ts";
-import { countReferences } from "./modes.ts";
 import type { WatchPlan } from "./plans.ts";
 import { GAP_RULES, gapOf, highOf, lowOf, marketOf } from "./rules.ts";
+import type { Reading } from "./rules.ts";
 import { agree, chooseVoters, rangeOf, roundedSource, voiceOf } from "./sources.ts";
 import type { Asset, Counted, Judgement } from "./sources.ts";
+import { gatherWitnesses } from "./witnesses.ts";
 
 /** One block of a pool, as `judgeSources` has judged it. */
 interface Pool {
   readonly plan: WatchPlan;
   readonly assets: ReadonlyMap<Hex, Asset>;
   readonly judgements: ReadonlyMap<Hex, Judgement>;
+  readonly pastOf: (asset: Hex) => readonly Reading[];
 }
 
 /** The market's price of an asset as a multiple of the pool's, at least and at most, and the asset whose sources prove that. */
@@ -69,7 +71,7 @@ function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
 
   const converted = plain.map((one) => {
     const said = own.sources.find(({ source }) => source === one.source);
-    const paidIn = judgement.dependent.has(one.source) ? said?.paidIn : undefined;
+    const paidIn = own.isBounded === true || judgement.dependent.has(one.source) ? said?.paidIn : undefined;
     const gap = paidIn && proveGap(paidIn, pool, [...path, asset]);
     const unwidened = said && voiceOf(said, own.limits).counted;
 
@@ -79,14 +81,16 @@ function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
   const carriedFrom = converted.find(({ origin }) => origin !== undefined)?.origin;
   if (carriedFrom === undefined && path.length === 0) return judgement;
 
-  // Where the result is the same, the asset's own sources stay its evidence, and the converted ones only bear them out.
-  const isSame = carriedFrom === undefined || agree(findMarket(vote(plain), own), findMarket(vote(all), own));
+  // Where the result is the same and has no rival, the asset's own sources stay its evidence.
+  const isClear = judgement.rivals.length === 0;
+  const isSame =
+    carriedFrom === undefined || (isClear && agree(findMarket(vote(plain), own), findMarket(vote(all), own)));
   const counted = vote(isSame ? plain : all);
   const outvoted = all.filter(({ source }) => counted.every((one) => one.source !== source));
 
   if (isSame) return { ...judgement, counted, outvoted };
 
-  const uncarried = judgement.rivals.length === 0 ? judgement.counted : [];
+  const uncarried = isClear ? judgement.counted : [];
 
   return { ...judgement, counted, outvoted, carriedFrom, uncarried, rivals: [], isLost: false };
 }
@@ -97,21 +101,18 @@ function proveGap(asset: Hex, pool: Pool, path: readonly Hex[]): ProvenGap | und
   const own = assets.get(asset);
   if (own === undefined || path.length > LONGEST_PATH) return undefined;
 
-  const { counted, outvoted, rivals, carriedFrom } = voteAgain(asset, pool, path);
+  const judgement = voteAgain(asset, pool, path);
+  const { counted, rivals, carriedFrom } = judgement;
   if (carriedFrom !== undefined) return measureGap(counted, own, carriedFrom);
 
   const isActing = GAP_RULES.some((rule) => plan.modeOf(asset, rule) === "act");
   if (!isActing || rivals.length > 0 || !showGap(counted, own)) return undefined;
 
   const trip = { found: own.price, expected: findMarket(counted, own), evidence: [] };
-  const references = countReferences(plan.sourcesOf(asset));
-  const setting = {
-    limits: own.limits,
-    references,
-    working: [...counted, ...outvoted],
-    isFreezeOfPool: false,
-  };
-  const isDoubted = plan.isCautious && findCaution("price-gap", trip, setting) !== null;
+  const series = [...pool.pastOf(asset), { at: 0, price: own.price }];
+  const witnesses = gatherWitnesses(trip, { plan, asset, judgement, series });
+  const isDoubted =
+    plan.isCautious && findCaution("price-gap", trip, { ...witnesses, isFreezeOfPool: false }) !== null;
 
   return isDoubted ? undefined : measureGap(counted, own, asset);
 }

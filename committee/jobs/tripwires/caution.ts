@@ -9,7 +9,7 @@ export const LEAST_REFERENCES = 2;
 /** Whoever mints a token or crosses a bridge gets the money back, so stopping a whole pool must at least take this much of it. */
 export const LEAST_MOVED_USD = 50_000_000;
 
-interface Setting {
+export interface Setting {
   readonly limits: Thresholds;
   /** How many reference prices are named. Whoever lets a rule act on a single one has accepted that. */
   readonly references: number;

@@ -33,10 +33,12 @@ export function readingsOf(
   assets: readonly Watched[],
   plan: WatchPlan,
   trust: Trust,
+  pastOf: (asset: Hex) => readonly Reading[],
 ) {
   const when = { block: Number(block.number), hash: block.hash, at: Number(block.timestamp) };
   const withTrust = (asset: Hex, { price, rawPrice, sources }: Figures) => ({
     price: rounded(price),
+    isBounded: rawPrice !== undefined,
     restsOn: trust.feedsOf(asset),
     limits: plan.limitsOf(asset),
     sources: sources
@@ -44,7 +46,7 @@ export function readingsOf(
       .filter((said) => !repeatsRawPrice(said, rawPrice)),
   });
   const trusted = new Map([...figures].map(([asset, own]) => [asset, withTrust(asset, own)]));
-  const judgements = carryGaps({ plan, assets: trusted, judgements: judgeSources(trusted) });
+  const judgements = carryGaps({ plan, assets: trusted, judgements: judgeSources(trusted), pastOf });
   const readingOf = ({ asset, floor = NaN, backing: gauge }: Watched): Seen => {
     const { price, rawPrice = NaN, supply, escrow, backing, cash, markets } = figures.get(asset) as Figures;
     const isFresh = !(gauge && "source" in gauge) || backing.age <= trust.staleAfter(gauge.source, true);

@@ -42,6 +42,8 @@ export interface Known {
 export interface Asset {
   /** The lending pool's own. */
   readonly price: number;
+  /** Whether a bound sets that price now. It then rests on the bound's base, which may be any paying asset's feed. */
+  readonly isBounded?: boolean;
   /** The feeds and adapters behind that price. */
   readonly restsOn: ReadonlySet<Hex>;
   readonly limits: Thresholds;

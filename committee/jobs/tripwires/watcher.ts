@@ -15,22 +15,20 @@ import { History, PER_DOUBLING } from "./history.ts";
 import type { Kept } from "./history.ts";
 import { look } from "./look.ts";
 import type { Look } from "./look.ts";
-import { countReferences } from "./modes.ts";
 import type { WatchPlan } from "./plans.ts";
-import { judgeRawPrice } from "./raw-price.ts";
 import { readingsOf } from "./readings.ts";
 import type { Seen } from "./readings.ts";
 import { dropReorganised, dropReorganisedEvidence } from "./reorgs.ts";
 import { GAP_RULES, PRICE_RULES, RULE_NAMES } from "./rules.ts";
 import type { RuleName, Trip } from "./rules.ts";
 import type { Mode } from "./settings.ts";
-import { listSoldOut } from "./sold-out.ts";
 import type { Judgement } from "./sources.ts";
 import { measureStride } from "./stride.ts";
 import { surveyPool } from "./survey.ts";
 import type { Survey, Watched } from "./survey.ts";
 import { Trust } from "./trust.ts";
 import type { WatchedState } from "./types.ts";
+import { gatherWitnesses } from "./witnesses.ts";
 import { flawInWords } from "./words.ts";
 
 export interface WatchDeps {
@@ -243,7 +241,7 @@ export class Watcher {
       if (mode === "off") return [];
 
       const series = PRICE_RULES.includes(rule) ? settled : all;
-      const trip = applyRule(rule, series, limits) ?? judgeRawPrice(rule, series, limits);
+      const trip = applyRule(rule, series, limits);
       if (trip === null) return [];
 
       const rivals = GAP_RULES.includes(rule) ? this.#nameRivals(trip) : [];
@@ -258,17 +256,10 @@ export class Watcher {
     const { plan } = this;
     if (!plan.isCautious) return null;
 
-    const { counted = [], outvoted = [], flaws } = this.#judgements.get(asset) ?? {};
-    const soldOut =
-      trip.expected < trip.found
-        ? listSoldOut(this.judgementOf(asset), this.seriesOf(asset, "price-gap"))
-        : [];
-    return findCaution(rule, trip, {
-      limits: plan.limitsOf(asset),
-      references: countReferences(plan.sourcesOf(asset)),
-      working: [...counted, ...outvoted, ...soldOut].filter(({ source }) => flaws?.has(source)),
-      isFreezeOfPool: isFreezeOfPool(this.survey),
-    });
+    const series = this.seriesOf(asset, "price-gap");
+    const witnesses = gatherWitnesses(trip, { plan, asset, judgement: this.judgementOf(asset), series });
+
+    return findCaution(rule, trip, { ...witnesses, isFreezeOfPool: isFreezeOfPool(this.survey) });
   }
 
   /** A doubt in either of the last two readings counts, so that one block's prices cannot remove it. */
@@ -286,7 +277,8 @@ export class Watcher {
 
   async #judge(seen: Look, { assets }: Survey, head: Block): Promise<Kept> {
     await this.#trust.learn(seen, head, pin(head, this.#deps));
-    const { judgements, readings } = readingsOf(seen, assets, this.plan, this.#trust);
+    const pastOf = (asset: Hex): readonly Seen[] => this.seriesOf(asset, "price-gap");
+    const { judgements, readings } = readingsOf(seen, assets, this.plan, this.#trust, pastOf);
     this.#judgements = judgements;
     this.bounds = seen.bounds;
     this.#hasNewFailure = seen.hasNewFailure;

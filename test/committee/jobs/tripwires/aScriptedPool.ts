@@ -114,6 +114,28 @@ export class ScriptedPool {
     this.#deploy(SIBLING_ADAPTER, { "ASSET_TO_USD_AGGREGATOR()": () => [OWN_FEED] });
   }
 
+  /** Prices the asset by a feed of its own, under a bound whose ceiling is 5 % above ether's price. */
+  addBound(raw: Path): void {
+    const feed = this.feed(raw);
+    const ceiling: Path = (minute) => 1.05 * this.prices[ETHER]!(minute);
+    const price: Path = (minute) => Math.min(raw(minute), ceiling(minute));
+    this.prices[ASSET] = price;
+    this.feed(this.prices[ETHER]!, { address: OWN_FEED });
+
+    this.#deploy(ADAPTER, {
+      "ASSET_TO_USD_AGGREGATOR()": () => null,
+      "decimals()": () => [8],
+      "boundedFeed()": () => [feed],
+      "terms()": () => [feed, OWN_FEED, 0, 10n ** 18n, ...Array<number>(10).fill(0)],
+      "status()": (minute) => [
+        ...[raw, price, steady(0), ceiling].map((path) => answerOf(path(minute))),
+        0,
+        10n ** 18n,
+        0,
+      ],
+    });
+  }
+
   /** A feed that reports every `heartbeat` minutes, for the last time at `last`. Its newest report has the present price. */
   feed(price: Path, { heartbeat = 60, last = Infinity, address = this.#newAddress(), over = "" } = {}): Hex {
     const offset = Number.isFinite(last) ? last : 0;

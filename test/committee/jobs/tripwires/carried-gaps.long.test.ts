@@ -98,6 +98,31 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
     expectThroughout(verdicts.slice(26), "right");
   });
 
+  it("W9 L6 is carried over if an exchange that is sold out bears it out", async () => {
+    const pool = aStakedEther(step(100, 40));
+    pool.sources[ETHER]!.exchanges = [5, 90].map((from) =>
+      pool.exchange([ETHER, DOLLAR], step(100, 25), () => [{ from, to: 110, usd: 5e6 }]),
+    );
+
+    expectThroughout((await run(pool, 25)).slice(7), "too high");
+  });
+
+  it("W3 W9 L6 is not silenced by a further exchange whose own quote asset is in doubt", async () => {
+    const pool = aStakedEther(step(100, 130));
+    pool.sources[ETHER]!.feeds = [0, 1].map(() => pool.feed(steady(100)));
+    pool.sources[DOLLAR]!.exchanges = [...pool.sources[ETHER]!.exchanges];
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], steady(100), () => deep(100)));
+
+    expectThroughout((await run(pool, 25)).slice(7), "too high");
+  });
+
+  it("W9 L6 is carried over to an asset with a feed of its own, which a bound drags down", async () => {
+    const pool = aStakedEther(step(100, 65));
+    pool.addBound(steady(100));
+
+    expectThroughout((await run(pool, 25)).slice(7), "too low");
+  });
+
   for (let seed = 1; seed <= 40; seed++)
     it(`W3 W9 L6 is judged by the true price, with any quote assets, depegs and accepted discount (seed ${seed})`, async () => {
       const dice = createDice(seed);
