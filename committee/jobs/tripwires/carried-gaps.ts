@@ -92,7 +92,11 @@ function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
 
   const uncarried = isClear ? judgement.counted : [];
 
-  return { ...judgement, counted, outvoted, carriedFrom, uncarried, rivals: [], isLost: false };
+  // The other sources may rest on a rival, so only the converted ones can clear it.
+  const proven = converted.flatMap(({ one, origin }) => (origin === undefined ? [] : one));
+  const rivals = agree(findMarket(proven, own), findMarket(counted, own)) ? [] : judgement.rivals;
+
+  return { ...judgement, counted, outvoted, carriedFrom, uncarried, rivals, isLost: false };
 }
 
 /** A gap is proven if it would order a freeze once it has lasted, or if it is carried over from such a gap. */
@@ -103,10 +107,11 @@ function proveGap(asset: Hex, pool: Pool, path: readonly Hex[]): ProvenGap | und
 
   const judgement = voteAgain(asset, pool, path);
   const { counted, rivals, carriedFrom } = judgement;
+  if (rivals.length > 0) return undefined;
   if (carriedFrom !== undefined) return measureGap(counted, own, carriedFrom);
 
   const isActing = GAP_RULES.some((rule) => plan.modeOf(asset, rule) === "act");
-  if (!isActing || rivals.length > 0 || !showGap(counted, own)) return undefined;
+  if (!isActing || !showGap(counted, own)) return undefined;
 
   const trip = { found: own.price, expected: findMarket(counted, own), evidence: [] };
   const series = [...pool.pastOf(asset), { at: 0, price: own.price }];

@@ -146,6 +146,33 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
       expectThroughout(verdicts.slice(37), feed === 100 ? "right" : feed > 100 ? "too high" : "too low");
     });
 
+  // Two quote assets that are far off on the same side make two bad sources, which W3 does not cover.
+  for (const dollar of [0.65, 1.3])
+    for (const sibling of dollar < 1 ? [1, 0.88, 0.5] : [1, 0.88])
+      it(`W9 L6 is none for a right price, with a quote asset priced at ${dollar} and another worth ${sibling}`, async () => {
+        for (const quotes of [
+          [DOLLAR, DOLLAR, SIBLING],
+          [DOLLAR, SIBLING, SIBLING],
+          [DOLLAR, SIBLING, ETHER],
+          [DOLLAR, SIBLING],
+        ]) {
+          const pool = aStakedEther(steady(100));
+          pool.prices[DOLLAR] = step(1, dollar);
+          pool.sources[DOLLAR]!.exchanges = [...pool.sources[ETHER]!.exchanges];
+          pool.sources[ETHER]!.feeds = [0, 1].map(() => pool.feed(steady(100)));
+          pool.addSibling(openTwo(pool, [SIBLING, ETHER], step(1, sibling)));
+
+          const ratios = { [DOLLAR]: steady(100), [SIBLING]: step(1, 1 / sibling), [ETHER]: steady(1) };
+          pool.sources[ASSET]!.exchanges = quotes.map((quote) =>
+            pool.exchange([ASSET, quote], ratios[quote]!, (minute) => deep(ratios[quote]!(minute))),
+          );
+
+          expect(await run(pool, 20))
+            .not.to.include("too high")
+            .and.not.to.include("too low");
+        }
+      });
+
   for (let seed = 1; seed <= 24; seed++)
     it(`W6 W9 is doubted, frozen and accepted as long as the other asset's, whatever sources fail (seed ${seed})`, async () => {
       const dice = createDice(seed);
