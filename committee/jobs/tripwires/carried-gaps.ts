@@ -34,6 +34,10 @@ const findMarket = (others: readonly Counted[], { price, limits }: Asset): numbe
 const showGap = (others: readonly Counted[], { price, limits }: Asset): boolean =>
   Math.abs(gapOf({ price, others }, limits)) >= leastGapOf(limits);
 
+/** 1 or -1 for a market that is above or below the pool's price by a gap, and otherwise 0. */
+const findSide = (others: readonly Counted[], own: Asset): number =>
+  showGap(others, own) ? Math.sign(findMarket(others, own) - own.price) : 0;
+
 const lookUp = (asset: Hex, { assets, judgements }: Pool): [Asset, Judgement] => [
   assets.get(asset) as Asset,
   judgements.get(asset) as Judgement,
@@ -94,7 +98,7 @@ function voteAgain(asset: Hex, pool: Pool, path: readonly Hex[]): Judgement {
 
   // The other sources may rest on a rival, so only the converted ones can clear it.
   const proven = converted.flatMap(({ one, origin }) => (origin === undefined ? [] : one));
-  const rivals = agree(findMarket(proven, own), findMarket(counted, own)) ? [] : judgement.rivals;
+  const rivals = findSide(proven, own) === findSide(counted, own) ? [] : judgement.rivals;
 
   return { ...judgement, counted, outvoted, carriedFrom, uncarried, rivals, isLost: false };
 }

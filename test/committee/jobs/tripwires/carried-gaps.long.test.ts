@@ -111,7 +111,7 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
     const pool = aStakedEther(step(100, 130));
     pool.sources[ETHER]!.feeds = [0, 1].map(() => pool.feed(steady(100)));
     pool.sources[DOLLAR]!.exchanges = [...pool.sources[ETHER]!.exchanges];
-    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], steady(100), () => deep(100)));
+    pool.sources[ASSET]!.exchanges.push(pool.exchange([ASSET, DOLLAR], steady(97), () => deep(97)));
 
     expectThroughout((await run(pool, 25)).slice(7), "too high");
   });
