@@ -1,5 +1,4 @@
 // A cautious node only alerts on what one party can cause cheaply, because only the DAO can lift a freeze.
-import type { Seen } from "./readings.ts";
 import { highOf, isGapRule, lowOf, sharesIn } from "./rules.ts";
 import type { RuleName, SecondPrice, Thresholds, Trip } from "./rules.ts";
 
@@ -43,7 +42,7 @@ function isSmallMove(rule: RuleName, { found, expected, evidence }: Trip): boole
 }
 
 /** Why a trip should only alert, in a sentence; null if it may freeze. */
-export function findCaution(rule: RuleName, trip: Trip<Seen>, setting: Setting): string | null {
+export function findCaution(rule: RuleName, trip: Trip, setting: Setting): string | null {
   const { limits, references, isFreezeOfPool } = setting;
   if (isGapRule(rule) && references >= LEAST_REFERENCES && countWitnesses(trip, setting) < LEAST_REFERENCES)
     return "Fewer than two reference prices bear the gap out.";
