@@ -24,9 +24,14 @@ export const longFiles = (): readonly string[] =>
 /** Tests of the whole system take longer and reach no further line, but for what adapters do for a real steward. */
 export const CONTRACT_TESTS = ["test/contracts/**/*.{test.ts,t.sol}", "test/integration/hooksOn*.test.ts"];
 
+/** Only this runs the holding adapters of Compound v3 and Venus. */
+const HOLDS_TEST = "test/protocols/holds.long.test.ts";
+
 /** Mocha's files, by their paths in the repository. The rest of test/ are fixtures, benchmarks and the tests of the page. */
 export function mochaFiles(set: "quick" | "contracts"): readonly string[] {
-  const all = globSync(set === "contracts" ? CONTRACT_TESTS : "test/**/*.test.ts", { cwd: ROOT });
+  const all = globSync(set === "contracts" ? [...CONTRACT_TESTS, HOLDS_TEST] : "test/**/*.test.ts", {
+    cwd: ROOT,
+  });
 
   // The adapters for Venus have only long tests, and their lines count too.
   return all.filter((file) => file.endsWith(".ts") && (set === "contracts" || !isLong(file))).sort();
