@@ -129,7 +129,10 @@ export class PriceVerdicts {
       (jump !== undefined && isPumped(jump, last, subject)) ||
       acting.some(({ trip }) => trip.market !== undefined);
     const question = { ...subject, acting, isLeap, jump, acceptedRatio: past.acceptedRatio };
-    const isDoubted = trips.length > acting.length || (past.isGapOpen && past.acceptedRatio === 1);
+    const isDoubted =
+      trips.length > acting.length ||
+      (past.isGapOpen && past.acceptedRatio === 1) ||
+      watcher.judgementOf(asset)?.isUnproven === true;
 
     return this.#proveError(question) ?? (!isDoubted && this.#isRight(question) ? "right" : "unknown");
   }

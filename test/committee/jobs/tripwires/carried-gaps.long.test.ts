@@ -40,11 +40,11 @@ describe("A gap in the feed that prices a blind asset and the one that it trades
     expectThroughout(verdicts.slice(15), "unknown");
   });
 
-  it("W9 L6 proves no error where the other asset's rules only alert", async () => {
+  it("W9 L6 proves nothing where the other asset's rules only alert", async () => {
     const pool = aStakedEther(step(100, 130));
     pool.sources[ETHER]!.exchanges.pop();
 
-    expect(await run(pool, 30)).not.to.include("too high");
+    expectThroughout(await run(pool, 30), "unknown");
   });
 
   it("W9 L6 is none if the other asset has only lost its peg", async () => {

@@ -151,6 +151,8 @@ describe("The tripwires on Core's reserves", function () {
           [...frozen].filter((one) => !broken.includes(one)),
           `${story}: frozen`,
         ).to.deep.equal([]);
+        if (feed === "ETH/USD")
+          expect([...frozen], `${story}: ether's wrappers`).to.include.members(["wstETH", "weETH"]);
         for (const symbol of frozen) frozenAtAll.add(symbol);
       }
 
