@@ -1,6 +1,6 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { whole } from "../committee/lib/command-line/values.ts";
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 import { checkPorts } from "./local-chain/ports.ts";
 import { FORK_OPTIONS, readForkOptions } from "./fork/options.ts";
 import { compileFor } from "./command-line/compile-for.ts";
@@ -23,7 +23,7 @@ docs/dev.md is the manual.`,
   },
 });
 
-await runCommand(command, () => ({
+export const run = toRunner(command, () => ({
   main: async ({ fork, ...ports }) => {
     await checkPorts(ports);
     if (fork !== null) {

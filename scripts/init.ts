@@ -1,5 +1,5 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 
 const command = defineCommand({
   call: "npx breakwater init",
@@ -15,4 +15,4 @@ The project brings the package @breakwater/contracts along. No file is overwritt
   },
 });
 
-await runCommand(command, () => import("./init/main.ts"));
+export const run = toRunner(command, () => import("./init/main.ts"));

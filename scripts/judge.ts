@@ -1,6 +1,6 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { FILE, FOLDER, MOMENT, text, whole } from "../committee/lib/command-line/values.ts";
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 import { withTimesOption } from "./market-data/times-option.ts";
 
 const command = defineCommand({
@@ -36,4 +36,4 @@ and writes card.html and card.json. The exit code is 1 if the prices allow no ve
   },
 });
 
-await runCommand(withTimesOption(command), () => import("./judge/main.ts"));
+export const run = toRunner(withTimesOption(command), () => import("./judge/main.ts"));

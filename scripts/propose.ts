@@ -1,4 +1,4 @@
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 import { proposeCommand } from "./proposals/commands.ts";
 
-await runCommand(proposeCommand, () => import("./proposals/propose-main.ts"));
+export const run = toRunner(proposeCommand, () => import("./proposals/propose-main.ts"));

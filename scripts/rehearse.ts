@@ -1,7 +1,7 @@
 import { defineCommand, UsageError } from "../committee/lib/command-line/command.ts";
 import { FILE, oneOf } from "../committee/lib/command-line/values.ts";
 import { compileFor } from "./command-line/compile-for.ts";
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 import { FORK_OPTIONS, listGiven, readForkOptions } from "./fork/options.ts";
 import { DRILL_NAMES } from "./rehearse/types.ts";
 
@@ -33,7 +33,7 @@ and at least one has run. docs/dev.md is the manual. The example names Aave's po
   },
 });
 
-await runCommand(command, () => {
+export const run = toRunner(command, () => {
   compileFor("scripts/rehearse/main.ts", "scripts/deploy/commands/deploy.ts");
   return import("./rehearse/main.ts");
 });

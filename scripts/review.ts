@@ -1,4 +1,4 @@
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 import { reviewCommand } from "./proposals/commands.ts";
 
-await runCommand(reviewCommand, () => import("./proposals/review-main.ts"));
+export const run = toRunner(reviewCommand, () => import("./proposals/review-main.ts"));

@@ -1,4 +1,4 @@
-import { runCommand } from "./command-line/run.ts";
+import { toRunner } from "./command-line/run.ts";
 import { withTimesOption } from "./market-data/times-option.ts";
 import { startCommand } from "./demo/arguments.ts";
 
@@ -6,4 +6,4 @@ import { startCommand } from "./demo/arguments.ts";
 // getting it again doubles the time of a large call. The allocator reads this when it is loaded.
 process.env["MIMALLOC_PURGE_DELAY"] ??= "60000";
 
-await runCommand(withTimesOption(startCommand), () => import("./demo/main.ts"));
+export const run = toRunner(withTimesOption(startCommand), () => import("./demo/main.ts"));

@@ -97,7 +97,7 @@ describe("The layout of the TypeScript sources", () => {
     ].map(([, path = ""]) => join(dirname(file), path));
 
   it("has no circle of imports", () => {
-    expect(loadedBy("committee/main.ts")).to.include("committee/lib/errors.ts");
+    expect(loadedBy("committee/commands/run.ts")).to.include("committee/lib/errors.ts");
     let left = new Map(sources.map((file) => [file, loadedBy(file)]));
     // Whoever imports nothing that is left stands in no circle.
     for (let before = Infinity; left.size < before;) {

@@ -1,10 +1,11 @@
 import { pinnedAt } from "../chain/chain-reader.ts";
 import { openKey } from "../chain/open-key.ts";
-import { OldContractError, listNamedContracts, refuseOldContracts } from "../chain/refuse-old.ts";
+import { OldContractError } from "../chain/refuse-old.ts";
 import { readSeats } from "../chain/roster.ts";
 import type { Rpc } from "../chain/rpc.ts";
 import type { NodeConfig } from "../config.ts";
 import { addressOfKey } from "../lib/keys/keys.ts";
+import { listNamedContracts, refuseOldConfig } from "../node/refuse-old.ts";
 import { applySeats } from "../node/seats.ts";
 import type { FoundSeats } from "../node/seats.ts";
 import { applySuccessors, readSuccessors } from "../node/successors.ts";
@@ -18,11 +19,10 @@ import { withRpc } from "./open-rpc.ts";
 export async function readCurrentConfig(written: NodeConfig): Promise<NodeConfig> {
   const seats = await findSeats(written).catch(() => undefined);
   const config = seats ? applySeats(written, seats.members, seats.signer) : written;
-  const named = listNamedContracts(config);
-  if (named.every(([, address]) => address === undefined)) return config;
+  if (listNamedContracts(config).every(([, address]) => address === undefined)) return config;
 
   const read = async (rpc: Rpc, signal: AbortSignal): Promise<NodeConfig> => {
-    await refuseOldContracts(named, rpc, signal);
+    await refuseOldConfig(config, rpc, signal);
     if (!("model" in config)) return config;
 
     const at = pinnedAt({ rpc, contracts: config.chain, signal }, await rpc.head(signal));

@@ -1,5 +1,6 @@
 import { pino, stdTimeFunctions } from "pino";
 import type { DestinationStream } from "pino";
+import { io } from "./command-line/io.ts";
 import { redact } from "./secrets.ts";
 
 export const LOG_LEVELS = ["debug", "info", "warn", "error", "silent"] as const;
@@ -16,8 +17,7 @@ export interface Logger {
 }
 
 /** A node outlives the reader of its log. pino's own destination would hold the process at exit once that has gone. */
-const standardOutput = (): DestinationStream =>
-  process.stdout.removeAllListeners("error").on("error", nothing);
+const standardOutput = (): DestinationStream => io.stdout.removeAllListeners("error").on("error", nothing);
 
 /** JSON lines, one event each, on standard output unless a stream is given. No line holds a key of an endpoint. */
 export function createLogger(

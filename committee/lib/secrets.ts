@@ -1,3 +1,5 @@
+import { io } from "./command-line/io.ts";
+
 /**
  * The one place that redacts. Providers put their keys into endpoint URLs: into the path, the query, `user:password@` or
  * the name of the host. Whoever opens such a URL names it here; whatever is written afterwards goes through `redact`.
@@ -105,21 +107,23 @@ function patternOf(texts: readonly string[]): RegExp {
   return new RegExp(forms.join("|"), "g");
 }
 
-let isGuarded = false;
+const guarded = new WeakSet<NodeJS.WritableStream>();
 
 /**
  * Lets nothing leave this process unredacted: not what a library says on the console, nor the stack of an error that
  * nobody caught. What the node itself writes is redacted before.
  */
 export function guardOutput(): void {
-  if (isGuarded) return;
-  isGuarded = true;
-  for (const stream of [process.stdout, process.stderr]) {
+  if (!guarded.has(process.stdout)) process.on("uncaughtExceptionMonitor", redactError);
+
+  for (const stream of [process.stdout, process.stderr, io.stdout, io.stderr]) {
+    if (guarded.has(stream)) continue;
+
+    guarded.add(stream);
     const write = stream.write.bind(stream) as (chunk: unknown, ...rest: readonly unknown[]) => boolean;
     stream.write = (chunk: unknown, ...rest: readonly unknown[]) =>
       write(typeof chunk === "string" ? redact(chunk) : chunk, ...rest);
   }
-  process.on("uncaughtExceptionMonitor", redactError);
 }
 
 /** Redacts an error in place, with everything that it carries: Node prints it so. */

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { io } from "../../committee/lib/command-line/io.ts";
 import { formatRow } from "../../committee/lib/csv.ts";
 import type { Cell } from "../../committee/lib/csv.ts";
 import { healthOf } from "../../committee/pool/loan.ts";
@@ -51,7 +52,7 @@ export function saveReport(path: string, page: string): void {
 function save(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, path.endsWith(".gz") ? gzipSync(text) : text);
-  process.stderr.write(`Wrote ${path}.\n`);
+  io.stderr.write(`Wrote ${path}.\n`);
 }
 
 const csv = (rows: readonly (readonly Cell[])[]): string =>

@@ -1,6 +1,7 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
+import { io } from "../../committee/lib/command-line/io.ts";
 import { modelFolder, modelNames } from "../../committee/scoring/shipped-models.ts";
 import { loadModel } from "../../committee/scoring/inference/model.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
@@ -30,22 +31,20 @@ export async function main(options: AssessOptions): Promise<void> {
     if (options.parameters !== undefined) {
       const { draft } = await import("./draft/main.ts");
       const file = options.parameters;
-      process.stdout.write((await keepTalking(() => draft(file, options))).text);
+      io.stdout.write((await keepTalking(() => draft(file, options))).text);
       return;
     }
     if (options.bands !== undefined) {
       const { draftAsset } = await import("./draft/asset.ts");
       const { describeDraft } = await import("./draft/asset-report.ts");
       const draft = await draftAsset(options.bands, options);
-      process.stdout.write(
+      io.stdout.write(
         options.json ? `${JSON.stringify(draft, null, 2)}\n` : describeDraft(options.bands, draft),
       );
       return;
     }
     const assessments = await (options.rpc === undefined ? run(options) : keepTalking(() => run(options)));
-    process.stdout.write(
-      options.json ? `${JSON.stringify(asJson(assessments), null, 2)}\n` : asText(assessments),
-    );
+    io.stdout.write(options.json ? `${JSON.stringify(asJson(assessments), null, 2)}\n` : asText(assessments));
   } catch (error) {
     // A refusal may quote a book or an endpoint.
     if (error instanceof BreakwaterError) error.message = printable(error.message);

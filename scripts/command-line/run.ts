@@ -1,3 +1,4 @@
+import { io } from "../../committee/lib/command-line/io.ts";
 import {
   asksForHelp,
   endWithReader,
@@ -11,33 +12,48 @@ import type { Command } from "../../committee/lib/command-line/command.ts";
 const EXIT_USAGE = 2;
 
 interface Program<Input> {
-  readonly main: (input: Input) => Promise<void> | void;
+  /** Its result is the exit code, if it is a number. */
+  readonly main: (input: Input) => unknown;
 }
 
+type Load<Input> = (input: Input) => Program<Input> | Promise<Program<Input>>;
+
+/** Takes the words of a command line, and resolves with the exit code. */
+export type Runner = (args: readonly string[]) => Promise<number>;
+
 /**
- * Runs a command of this process. The help comes before anything is loaded, so that it also answers where no package is
- * installed and no contract compiled. A failure that explains itself is printed as its sentence, any other with its stack.
+ * The help comes before anything is loaded, so that it also answers where no package is installed and no contract compiled.
+ * A failure that explains itself is printed as its sentence, and any other one rejects.
  */
-export async function runCommand<Input>(
-  command: Command<Input>,
-  load: () => Program<Input> | Promise<Program<Input>>,
-): Promise<void> {
+export const toRunner =
+  <Input>(command: Command<Input>, load: Load<Input>): Runner =>
+  async (args) => {
+    if (asksForHelp(args)) {
+      io.stdout.write(helpOf(command));
+      return 0;
+    }
+
+    try {
+      const input = readArguments(command, args);
+      const { main } = await load(input);
+      const code = await main(input);
+
+      return typeof code === "number" ? code : 0;
+    } catch (error) {
+      const sentence = sentenceOf(error);
+      if (sentence === undefined) throw error;
+
+      io.stderr.write(`${sentence}\n`);
+      return error instanceof UsageError ? EXIT_USAGE : 1;
+    }
+  };
+
+/** Runs a tool or a study as this process's program. */
+export async function runCommand<Input>(command: Command<Input>, load: Load<Input>): Promise<void> {
   endWithReader();
-  const args = process.argv.slice(2);
-  if (asksForHelp(args)) {
-    process.stdout.write(helpOf(command));
-    return;
-  }
-  try {
-    const input = readArguments(command, args);
-    const { main } = await load();
-    await main(input);
-  } catch (error) {
-    const sentence = sentenceOf(error);
-    if (sentence === undefined) throw error;
-    process.stderr.write(`${sentence}\n`);
-    process.exitCode = error instanceof UsageError ? EXIT_USAGE : 1;
-  }
+
+  const code = await toRunner(command, load)(process.argv.slice(2));
+  if (code !== 0) process.exitCode = code;
 }
 
 /** The project's own errors have a code and a sentence; the system's say which file or what else it refused. */

@@ -1,3 +1,5 @@
+import { io } from "../../committee/lib/command-line/io.ts";
+
 /** `40 s`, `12 min`, `3.5 h`. */
 export function duration(ms: number): string {
   const seconds = Math.ceil(ms / 1_000);
@@ -12,7 +14,7 @@ let saidAt = 0;
 
 export function say(line: string): void {
   saidAt = performance.now();
-  process.stderr.write(`${line}\n`);
+  io.stderr.write(`${line}\n`);
 }
 
 /** Nobody should wait 15 seconds for a word, and a busy process looks at its clock late. */
@@ -61,5 +63,5 @@ export function startProgress(total: number, write = say, now = () => performanc
 /** A line of a command's result, on standard output. */
 export function print(line: string): void {
   saidAt = performance.now();
-  process.stdout.write(`${line}\n`);
+  io.stdout.write(`${line}\n`);
 }

@@ -75,7 +75,7 @@ async function keepUp({ url }: RunPage, say: Say, signal: AbortSignal): Promise<
   if (!signal.aborted) await once(signal, "abort");
 }
 
-async function exitCodeOf(options: DemoOptions): Promise<number> {
+export async function main(options: DemoOptions): Promise<number> {
   const interrupted = new AbortController();
   const { signal } = interrupted;
   for (const name of ["SIGINT", "SIGTERM"]) {
@@ -96,8 +96,7 @@ async function exitCodeOf(options: DemoOptions): Promise<number> {
     }
     const page = await openPage(options, say);
     const result = await play(options, { say, showStatus, watch: page?.add, signal, runName });
-    // A pipe takes a long text in pieces.
-    if (options.json) await new Promise((done) => process.stdout.write(`${JSON.stringify(result)}\n`, done));
+    if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
     if (page !== null) await keepUp(page, say, signal);
     return EXIT.ok;
   } catch (error) {
@@ -106,9 +105,4 @@ async function exitCodeOf(options: DemoOptions): Promise<number> {
     process.stderr.write("Interrupted: every node is stopped.\n");
     return EXIT.interrupted;
   }
-}
-
-export async function main(options: DemoOptions): Promise<void> {
-  // At once: the chain's threads would keep the process for some seconds more.
-  process.exit(await exitCodeOf(options));
 }

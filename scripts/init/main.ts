@@ -12,6 +12,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
+import { io } from "../../committee/lib/command-line/io.ts";
 import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { printable } from "../../committee/lib/words.ts";
 import { CONTRACTS_TARBALL, PNPM_FILE, ROOT, listProjectFiles } from "./project.ts";
@@ -53,9 +54,7 @@ function readContractsTarball(): Buffer {
   if (!existsSync(SETUP)) return readFileSync(join(ROOT, CONTRACTS_TARBALL));
 
   const place = mkdtempSync(join(tmpdir(), "breakwater-init-"));
-  process.stderr.write(
-    "Packing @breakwater/contracts. The first time, that compiles the oracle and its hooks.\n",
-  );
+  io.stderr.write("Packing @breakwater/contracts. The first time, that compiles the oracle and its hooks.\n");
 
   try {
     const { status } = spawnSync(process.execPath, [SETUP, "--no-contracts", PACKER, place], {
@@ -117,7 +116,7 @@ export function main({ folder, foundry }: Options): void {
     writeFileSync(path, content, { flag: "wx", mode: isProgram ? 0o777 : 0o666 });
   }
 
-  process.stdout
+  io.stdout
     .write(`Wrote a project for ${foundry ? "Foundry" : "Hardhat"} to ${printable(folder)}. Run these there${foundry ? "" : ", with Node 22.18 or later"}:
 
   npm install

@@ -1,5 +1,6 @@
 import { accessSync, constants, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
+import { io } from "../../committee/lib/command-line/io.ts";
 import { diagnoseModel } from "../../committee/commands/doctor/model/diagnose.ts";
 import { readVersion } from "../../committee/lib/version.ts";
 import { printable } from "../../committee/lib/words.ts";
@@ -34,7 +35,7 @@ interface Options extends HourRequest {
   readonly out?: string | undefined;
 }
 
-const say = (line: string): void => void process.stdout.write(`${printable(line)}\n`);
+const say = (line: string): void => void io.stdout.write(`${printable(line)}\n`);
 
 /** `doctor` comes first, because a model that mixes the windows of a batch would see later hours here. */
 async function openJudged(name: string): Promise<NamedModel> {
@@ -132,7 +133,7 @@ async function judge(model: NamedModel, seats: readonly Seat[], options: Options
   };
 }
 
-export async function main(options: Options): Promise<void> {
+export async function main(options: Options): Promise<number> {
   const seats = readSeats(options.parameters);
   const model = await openJudged(options.model);
 
@@ -158,5 +159,6 @@ export async function main(options: Options): Promise<void> {
   writeFileSync(html, toHtml(card));
   writeFileSync(json, `${JSON.stringify(card, null, 2)}\n`);
   say(`Wrote ${html}, and card.json beside it.`);
-  process.exitCode = card.verdict === "none" ? 1 : 0;
+
+  return card.verdict === "none" ? 1 : 0;
 }

@@ -1,4 +1,5 @@
 // The option --times holds for a whole process, so that no study has to hand it down to the reader.
+import { io } from "../../committee/lib/command-line/io.ts";
 import type { Command } from "../../committee/lib/command-line/command.ts";
 import { oneOf } from "../../committee/lib/command-line/values.ts";
 
@@ -42,5 +43,5 @@ export function sayTimes(line: string): void {
   if (running === undefined || running.said.has(line)) return;
 
   running.said.add(line);
-  process.stderr.write(`${line}\n`);
+  io.stderr.write(`${line}\n`);
 }

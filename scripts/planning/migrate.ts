@@ -1,28 +1,7 @@
-// What earlier releases wrote and deployed, in today's terms.
-import { dataLength, dataSlice } from "ethers";
+// The parameters that earlier releases wrote, in today's terms.
 import { z } from "zod";
-import type { PlannedContract } from "./plan.ts";
 
 export const PARAMETERS_VERSION = 2;
-
-/**
- * The name under which 0.9.0 created what this creation code asks for. It had a subclass wherever today's contract has a last
- * argument that switches a part on.
- */
-export function findFormerName({ artifact, code }: Pick<PlannedContract, "artifact" | "code">): string {
-  const lastWord = BigInt(dataSlice(code, dataLength(code) - 32));
-
-  switch (artifact.contractName) {
-    case "SkillLedger":
-      return lastWord === 1n ? "SkillLedger" : "SampledSkillLedger";
-    case "AaveV3PauseAdapter":
-      return lastWord === 0n ? "AaveV3PauseAdapter" : "AaveV3LendingPauseAdapter";
-    case "CometV3PauseAdapter":
-      return "CometV3SharedPauseAdapter";
-    default:
-      return artifact.contractName;
-  }
-}
 
 const guardian = z.looseObject({
   rungs: z.record(z.string(), z.looseObject({}).nullable()),

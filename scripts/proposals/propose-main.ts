@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Wallet, computeAddress } from "ethers";
 import type { Provider, SigningKey } from "ethers";
+import { io } from "../../committee/lib/command-line/io.ts";
 import { callsFor } from "../../committee/proposing/calls.ts";
 import type { RawLog } from "../../committee/chain/logs.ts";
 import type { Receipt, ReceiptLog } from "../../committee/chain/receipts.ts";
@@ -200,7 +201,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
     await createAcceptedGaps(asked, reviewer, chain.chainId);
 
     const { dao, plan, newProposal, review, reverts } = await planWithCondition(asked, reviewer);
-    if (!json) process.stdout.write(asText(review));
+    if (!json) io.stdout.write(asText(review));
     if (reverts)
       throw new ReviewError(
         `A call reverts: check the values, and that ${dao.timelock ?? dao.config.governor} is an admin of the pool, or holds the funds. Nothing was written or sent.`,
@@ -221,7 +222,7 @@ async function proposeFile(options: ProposeOptions): Promise<void> {
       ...files.map((name) => `Wrote ${name}.`),
       id === null ? "Nothing was sent." : `Proposed as ${id}.`,
     ];
-    process.stdout.write(
+    io.stdout.write(
       json ? `${JSON.stringify({ proposalId: id, files, review })}\n` : `\n${done.join("\n")}\n`,
     );
   } finally {

@@ -1,3 +1,4 @@
+import { io } from "../../committee/lib/command-line/io.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
 import type { Block } from "../../committee/chain/chain-reader.ts";
 import { findClass, isAtLeast } from "../../committee/jobs/governance/news.ts";
@@ -28,13 +29,13 @@ interface Reviews {
   readonly isPartial?: boolean;
 }
 
-export async function main(options: ReviewOptions): Promise<void> {
+export async function main(options: ReviewOptions): Promise<number> {
   const newProposal = options.file === undefined ? undefined : readProposalFile(options.file);
   const chain = options.rpc === undefined ? undefined : await openChain(options.rpc, options.multicall);
   try {
     if (options.watch && chain !== undefined && options.governor !== undefined) {
       await (await import("./watch.ts")).watch(chain, options.governor, options);
-      return;
+      return 0;
     }
 
     const offline = {
@@ -49,13 +50,16 @@ export async function main(options: ReviewOptions): Promise<void> {
     const { missing, proposals } = reviews;
     if (missing !== undefined && proposals.length === 0) throw new ReviewError(missing);
     if (options.page) await serve(reviews, review, options.port ?? 0);
-    else process.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
+    else io.stdout.write(options.json ? toJson(reviews) : toText(reviews, options.markdown));
     if (missing !== undefined && !options.page) throw new ReviewError(missing);
 
     const whyNoLoans = options.loans ? explainSkippedLoans(newProposal, chain) : undefined;
-    if (options["fail-from"] !== undefined) failFrom(options["fail-from"], reviews, whyNoLoans);
+    const least = options["fail-from"];
+    const code = least === undefined ? 0 : failFrom(least, reviews, whyNoLoans);
     if (whyNoLoans !== undefined) say(whyNoLoans);
     if (reviews.searched !== undefined && proposals.length > 0) say(describeUnprovenSearch(reviews.searched));
+
+    return code;
   } finally {
     chain?.rpc.close();
   }
@@ -82,7 +86,7 @@ function failFrom(
   least: RiskClass,
   { proposals, isPartial = false, searched }: Reviews,
   whyNoLoans: string | undefined,
-): void {
+): number {
   const count = proposals.filter((proposal) => isAtLeast(findClass(proposal), least)).length;
   if (count === 0 && proposals.some(({ isGateUnknown }) => isGateUnknown))
     throw new ReviewError(
@@ -98,12 +102,12 @@ function failFrom(
     throw new ReviewError(
       "Calls that were not simulated, or loans and voting power that were not read, may give a proposal a worse class: see what the review has not checked. Name an endpoint that takes state overrides and keeps logs, and add --loans.",
     );
-  if (count === 0) return;
+  if (count === 0) return 0;
 
   say(
     `${count === 1 ? "1 proposal is" : `${count} proposals are`} ${least}${least === "Strict" ? "" : " or worse"}.`,
   );
-  process.exitCode = EXIT_RISKY;
+  return EXIT_RISKY;
 }
 
 const toJson = ({ chainId, block, proposals, missing }: Reviews): string =>
@@ -184,7 +188,7 @@ async function serve(first: Reviews, review: () => Promise<Reviews>, port: numbe
     routes: { "/api/state": state },
   });
   say(`The web app is at http://${server.address}/ until you press Ctrl-C.`);
-  await new Promise((stop) => process.once("SIGINT", stop).once("SIGTERM", stop));
+  await io.waitForStop();
   await server.close();
 }
 

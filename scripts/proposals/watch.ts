@@ -1,6 +1,7 @@
 // `review --watch`: a node without a seat, configured from the command line.
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { io } from "../../committee/lib/command-line/io.ts";
 import { lackOf, receiverOf } from "../../committee/alerts/receivers.ts";
 import { LOCAL_CHAINS } from "../../committee/chain/progress.ts";
 import { parseConfig } from "../../committee/config.ts";
@@ -27,7 +28,7 @@ import { bookReaderOf } from "./sources.ts";
 const terminalLog: Logger = {
   ...silentLogger,
   info: ({ link }, text) => {
-    if (typeof link === "string") process.stdout.write(`${redact(text)}\n${link}\n\n`);
+    if (typeof link === "string") io.stdout.write(`${redact(text)}\n${link}\n\n`);
   },
   warn: sayProblem,
   error: sayProblem,
@@ -98,6 +99,6 @@ export async function watch(chain: Chain, governor: Hex, options: ReviewOptions)
   say(`Watching ${printable(dao.config.name)} until you press Ctrl-C. Alerts are ${receiver}.`);
   say(`The web app is at http://${node.pageAddress ?? ""}/`);
 
-  await new Promise((stop) => process.once("SIGINT", stop).once("SIGTERM", stop));
+  await io.waitForStop();
   await node.close();
 }

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { io } from "../../committee/lib/command-line/io.ts";
 
 /** Full reports of commands; git ignores the folder. */
 const REPORTS = join(import.meta.dirname, "..", "..", "reports");
@@ -9,7 +10,7 @@ export function writeReport(name: string, text: string): void {
   const path = join(REPORTS, name);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
-  process.stderr.write(`Wrote reports/${name}.\n`);
+  io.stderr.write(`Wrote reports/${name}.\n`);
 }
 
 /** A Markdown table, its columns padded, so that it reads on a screen too. */

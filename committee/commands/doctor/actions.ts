@@ -7,7 +7,7 @@ import { REVOKE_GAS, readGuarded } from "../../jobs/hooks/vaults/due.ts";
 import { Abi } from "../../lib/calls.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Roster } from "../../chain/roster.ts";
-import { readOptionalViews } from "../../chain/views.ts";
+import { readOptionalView } from "../../chain/views.ts";
 import { PROTOCOLS } from "../../pool/protocols.ts";
 import type { Doctor } from "./check.ts";
 
@@ -23,7 +23,6 @@ type Seat = Omit<Doctor, "check"> & { readonly roster: Roster };
 
 /** The gas limits that the guardian's Morpho vaults ask for; 0 for a call that none of them needs. */
 interface VaultGas {
-  readonly freeze: bigint;
   readonly withdrawal: bigint;
   readonly revocation: bigint;
 }
@@ -37,7 +36,6 @@ export const FIX_GAS = 250_000n;
 export const SETTLE_GAS = 1_450_000n;
 
 const floorsAbi = new Abi([
-  "function FREEZE_GAS() view returns (uint256)",
   "function WITHDRAW_GAS() view returns (uint256)",
 ]);
 
@@ -51,7 +49,6 @@ const coverFloor = (floor: bigint | null): bigint => (floor === null ? 0n : (33n
 
 /** What stands in where the guardian cannot be asked: the floors of the adapters that we ship. */
 const USUAL_VAULT_GAS: VaultGas = {
-  freeze: 0n,
   withdrawal: coverFloor(2_000_000n),
   revocation: REVOKE_GAS,
 };
@@ -101,10 +98,9 @@ async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<Sen
   const raise = { name: "the guardian's LTV of 0 or freeze", gas: raiseGas };
 
   const read = await readVaultGas(guardian, seat, signal).catch(() => null);
-  const { freeze, withdrawal, revocation } = read ?? USUAL_VAULT_GAS;
+  const { withdrawal, revocation } = read ?? USUAL_VAULT_GAS;
   const doubt = read === null ? ", if the unreadable guardian has one," : "";
   const ofVaults = [
-    { name: "a freeze of a Morpho vault", gas: freeze },
     { name: `a vault's withdrawal${doubt}`, gas: withdrawal },
     { name: "a vault's revocation", gas: revocation },
   ];
@@ -113,7 +109,7 @@ async function listGuardianActions(seat: Seat, signal: AbortSignal): Promise<Sen
 
 const findGuardian = ({ hooks, chain }: Config): Hex | undefined => hooks?.guardian ?? chain.guardian;
 
-/** A vault's adapter reverts below a floor of gas, however little the call then uses. Since 0.10.0 a freeze has none. */
+/** A vault's withdrawal reverts below a floor of gas, however little the call then uses. */
 async function readVaultGas(
   guardian: Hex,
   { config, rpc, roster }: Seat,
@@ -128,13 +124,10 @@ async function readVaultGas(
   );
 
   const floors = await Promise.all(
-    guarded
-      .map(({ adapter }) => floorsAbi.at(adapter))
-      .map((ask) => readOptionalViews([ask.FREEZE_GAS(), ask.WITHDRAW_GAS()], at)),
+    guarded.map(({ adapter }) => readOptionalView(floorsAbi.at(adapter).WITHDRAW_GAS(), at)),
   );
   return {
-    freeze: findLargest(floors.map(([floor]) => coverFloor(floor))),
-    withdrawal: findLargest(floors.map(([, floor]) => coverFloor(floor))),
+    withdrawal: findLargest(floors.map(coverFloor)),
     revocation: guarded.some(({ hasRaises }) => hasRaises) ? REVOKE_GAS : 0n,
   };
 }

@@ -1,4 +1,5 @@
 import { formatEther } from "ethers";
+import { io } from "../../lib/command-line/io.ts";
 import type { Rpc } from "../../chain/rpc.ts";
 import type { Config, NodeConfig } from "../../config.ts";
 import { messageOf } from "../../lib/errors.ts";
@@ -14,7 +15,7 @@ export type Check = <T>(
 ) => Promise<T | null>;
 
 export const say = (line: string): void => {
-  process.stdout.write(`${line}\n`);
+  io.stdout.write(`${line}\n`);
 };
 
 const SILENCE_MS = 10_000;
@@ -23,7 +24,7 @@ const SILENCE_MS = 10_000;
 export function beginExamination(): { readonly check: Check; readonly isWell: () => boolean } {
   let isWell = true;
   const check: Check = async (name, action, tell = String) => {
-    const reminder = setInterval(() => process.stderr.write(`Still checking ${name}.\n`), SILENCE_MS);
+    const reminder = setInterval(() => io.stderr.write(`Still checking ${name}.\n`), SILENCE_MS);
 
     try {
       const value = await action();

@@ -16,7 +16,7 @@ import { confirmUnless, sayTo, withOrders } from "./commands.ts";
 const ANSWER_MS = 60_000;
 const POLL_MS = 250;
 
-const say = sayTo(process.stdout);
+const say = sayTo("stdout");
 
 const orderOf = ({ id, signed }: OrderStatus): SignedOrder => readOrder(`The node's order ${id}`, signed);
 

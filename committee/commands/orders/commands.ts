@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { io } from "../../lib/command-line/io.ts";
 import { ConfigError } from "../../config.ts";
 import type { Config } from "../../config.ts";
 import { systemClock } from "../../lib/clock.ts";
@@ -17,9 +18,9 @@ import { signPause } from "../../consensus/orders/sign.ts";
 type Say = OrderDeps["say"];
 
 export const sayTo =
-  (stream: NodeJS.WritableStream): Say =>
+  (stream: "stdout" | "stderr"): Say =>
   (line) => {
-    stream.write(`${line}\n`);
+    io[stream].write(`${line}\n`);
   };
 
 /** Signs an emergency order; what a person reads goes to standard error, so that standard output is the order alone. */
@@ -27,7 +28,7 @@ export async function runSignPause(
   config: Config,
   { request, out, yes }: InputOf<"sign-pause">,
 ): Promise<void> {
-  const say = sayTo(process.stderr);
+  const say = sayTo("stderr");
   const wanted = "order" in request ? { other: readOrder(request.order) } : request;
   const { keys, member } = config;
   const key = await openKey("report key", keys.report, config);
@@ -41,7 +42,7 @@ export async function runSignPause(
   });
   const text = serialiseOrder(signed);
   if (out === undefined) {
-    process.stdout.write(text);
+    io.stdout.write(text);
     return;
   }
   try {
@@ -53,7 +54,7 @@ export async function runSignPause(
 }
 
 export async function runSendPause(config: Config, { files, dryRun }: InputOf<"send-pause">): Promise<void> {
-  const say = sayTo(process.stdout);
+  const say = sayTo("stdout");
   const { keys, timing } = config;
   const submitted = readOrders(files, say);
   const gasKey = await openKey("gas key", keys.gas, config);
@@ -96,7 +97,7 @@ export const confirmUnless = (yes: boolean) => (): Promise<boolean> =>
 
 /** True only for a typed "yes"; an input that ends says no. */
 async function askOnTerminal(): Promise<boolean> {
-  process.stderr.write('Sign it? Type "yes": ');
-  for await (const line of createInterface({ input: process.stdin })) return line.trim() === "yes";
+  io.stderr.write('Sign it? Type "yes": ');
+  for await (const line of createInterface({ input: io.stdin })) return line.trim() === "yes";
   return false;
 }

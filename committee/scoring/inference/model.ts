@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { io } from "../../lib/command-line/io.ts";
 import { FEATURE_COUNT } from "../features/schema.ts";
 import { ModelError } from "./errors.ts";
 import {
@@ -182,7 +183,7 @@ let noticed = false;
 /** ONNX Runtime is loaded only now: most commands that read models never run one. */
 async function startSession(manifest: ModelManifest, bytes: Uint8Array): Promise<Runtime> {
   const { notice, openRuntime } = await import("./runtime.ts");
-  if (notice !== null && !noticed) process.stderr.write(`${notice}\n`);
+  if (notice !== null && !noticed) io.stderr.write(`${notice}\n`);
   noticed ||= notice !== null;
   return openRuntime(manifest, bytes);
 }

@@ -2,7 +2,6 @@ import { ChainError } from "../../../committee/chain/errors.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { linked, namesOfImmutables, withoutMetadata } from "../../planning/artifacts.ts";
 import type { Artifact } from "../../planning/artifacts.ts";
-import { findFormerName } from "../../planning/migrate.ts";
 import { findKnownFault } from "./known-faults.ts";
 import type { KnownFault } from "./known-faults.ts";
 import type { Plan, PlannedContract } from "../../planning/plan.ts";
@@ -69,7 +68,7 @@ export async function checkCode(
   if (reviewed === null && artifact.contractName === "PriceBound" && contract.isProvenByAddress === true)
     return { differences: [] };
   const libraries = new Map(contracts.map((one) => [one.id, one.address]));
-  for (const [release, { [findFormerName(contract)]: earlier }] of Object.entries(RELEASED)) {
+  for (const [release, { [artifact.contractName]: earlier }] of Object.entries(RELEASED)) {
     if (earlier === undefined) continue;
     const creation = linked({ ...artifact, ...earlier }, libraries) + code.slice(artifact.bytecode.length);
     if (isLive(await leftBy(rpc, address, creation), earlier.readAtCreation))

@@ -10,11 +10,6 @@ export interface KnownFault {
 /** Each fault with the contracts that have it, up to the release that had it last. */
 const FAULTS: readonly (readonly [contracts: RegExp, lastRelease: string, fault: string])[] = [
   [/Morpho.*LossFeed$/, "0.9.0", "counts a gift in a market that a MetaMorpho vault has left as a loss"],
-  [
-    /^ShadowLedger$/,
-    "0.9.0",
-    "takes a forecast for any round, so one member can make keepers search logs for good",
-  ],
 ];
 
 const isLater = (release: string, other: string): boolean =>

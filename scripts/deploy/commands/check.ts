@@ -21,7 +21,7 @@ const ofRelease = (release: string): string =>
   `, as release ${release} has it: CHANGELOG.md says what is mended since`;
 
 /** Says what differs; with `watch` again and again, but only what changed since. */
-export async function main(options: Options): Promise<void> {
+export async function main(options: Options): Promise<number> {
   const { parameters, network, from, watch, "allow-unprotected": allowsUnprotected = false } = options;
   const rpc = network === undefined ? options.rpc : await readNetworkUrl(network);
   const budget = createBudget(options.requests);
@@ -41,10 +41,10 @@ export async function main(options: Options): Promise<void> {
   for (const sentence of (await subject.listDefences?.()) ?? []) print(`INFO  ${sentence}`);
 
   const gaps = budget.describeGaps();
-  process.exitCode = differing === 0 && gaps === null ? 0 : 1;
+  const isAsReviewed = differing === 0 && gaps === null;
   if (differing > 0) print(`${differing} of ${parts} differ from what was reviewed.`);
   if (gaps !== null) print(`The check is not complete, because only events show some differences. ${gaps}`);
-  if (process.exitCode === 0)
+  if (isAsReviewed)
     print(
       `Everything is live as it was reviewed${hasLoweredValues ? ", but for the values that are lowered above" : ""}.`,
     );
@@ -53,8 +53,10 @@ export async function main(options: Options): Promise<void> {
   while (watch) {
     await delay(WATCH_MS);
     mark = `${new Date().toISOString()} `;
-    process.exitCode = (await compareAgain(mark)) && budget.gaps.length === 0 ? 0 : 1;
+    await compareAgain(mark);
   }
+
+  return isAsReviewed ? 0 : 1;
 }
 
 function toLine({ what, differences, release, lacksEvents = false }: Finding): string {

@@ -1,4 +1,5 @@
 import { computeAddress, formatUnits, ZeroAddress } from "ethers";
+import { io } from "../../../committee/lib/command-line/io.ts";
 import { DeployError, createSender, readKey } from "../../planning/chain.ts";
 import { isLocal } from "../engine/finality.ts";
 import type { hoursCommand, InputOf } from "./options.ts";
@@ -38,7 +39,7 @@ export async function main(args: Arguments): Promise<void> {
   for (let left = args.hours; left > 0; left--) {
     const at = await passHours(chain.provider, sender, new Map(rules));
     const isScored = await awaitScores(deployment, at, WAITING);
-    process.stdout.write(`${new Date(at * 1_000).toISOString().slice(0, 16)}Z\n`);
+    io.stdout.write(`${new Date(at * 1_000).toISOString().slice(0, 16)}Z\n`);
     await show(deployment);
     if (!isScored) throw new DeployError("No score came within a minute: look at the nodes' logs.");
   }
@@ -54,7 +55,7 @@ const show = async ({ plan, input, breakwater }: OpenDeployment): Promise<void> 
     const usd = Number(formatUnits(price, 8)).toFixed(2);
     const percent = (bps: bigint) => `${(Number(bps) / 100).toFixed(2)} %`;
     const ltv = state === null ? "" : `   LTV ${percent(state.parameters.ltvBps)}`;
-    process.stdout.write(
+    io.stdout.write(
       `  ${symbol.padEnd(8)}${usd.padStart(12)} USD   score ${percent(score).padStart(7)}${ltv}\n`,
     );
   }

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Wallet, getAddress, parseUnits } from "ethers";
 import type { SigningKey } from "ethers";
+import { io } from "../../../committee/lib/command-line/io.ts";
 import { UsageError } from "../../../committee/lib/command-line/command.ts";
 import { assignModels, readMemberFiles } from "../members.ts";
 import type { ListedMember } from "../members.ts";
@@ -38,7 +39,7 @@ async function readPayer({ key, network, ...args }: Options): Promise<SigningKey
 }
 
 export async function main(args: Options): Promise<void> {
-  process.stdout.write(await createTestMarket(args, await readParameters("localhost")));
+  io.stdout.write(await createTestMarket(args, await readParameters("localhost")));
 }
 
 /** Puts the market there, and writes the parameters of a Breakwater for it. Resolves with what to tell the user. */

@@ -2,8 +2,6 @@ import { defineCommand, UsageError } from "../../../committee/lib/command-line/c
 import type { Command } from "../../../committee/lib/command-line/command.ts";
 import { ADDRESS, FILE, text, whole } from "../../../committee/lib/command-line/values.ts";
 import type { ValueKind } from "../../../committee/lib/command-line/values.ts";
-import { runCommand } from "../../command-line/run.ts";
-import { compileFor } from "../../command-line/compile-for.ts";
 import { KEY, URL_OF_ENDPOINT } from "../../command-line/values.ts";
 
 // Nothing here needs a package: the help works before any is installed.
@@ -188,14 +186,3 @@ price by that much an hour; the others have calm hours.`,
   /** `moves` are percent an hour, by symbol. */
   read: (values, words) => ({ ...values, moves: Object.fromEntries(words.map(moveOf)) }),
 });
-
-/** Runs one of these once the contracts are compiled that `program` names. */
-export const runWith = <Input>(
-  command: Command<Input>,
-  program: string,
-  load: () => Promise<{ readonly main: (input: Input) => Promise<void> }>,
-): Promise<void> =>
-  runCommand(command, () => {
-    compileFor(program);
-    return load();
-  });

@@ -124,8 +124,8 @@ function findFaultBetweenLayers({ from, to, loadsValues }: Import): string | nul
   ) {
     return "Anybody must be able to compute a score again, so scoring/ and pool/ only read the chain, and use no key or store. If the imported file is in chain/ and only reads, add it to CHAIN_READERS in scripts/tools/ci/import-rules.ts.";
   }
-  if (to === "committee/node/node.ts" && from !== "committee/main.ts") {
-    return "Only main.ts starts a member's node, because that loads the models and the peer network.";
+  if (to === "committee/node/node.ts" && from !== "committee/commands/start-node.ts") {
+    return "Only commands/start-node.ts starts a member's node, because that loads the models and the peer network.";
   }
 
   return null;

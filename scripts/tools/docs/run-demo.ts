@@ -3,7 +3,13 @@ import { BreakwaterError } from "../../../committee/lib/errors.ts";
 
 /** Runs `npm start` with these options and returns the JSON object that it prints. */
 export function runDemo(options: readonly string[]): string {
-  const command = ["--disable-warning=ExperimentalWarning", "scripts/start.ts", "--json", ...options];
+  const command = [
+    "--disable-warning=ExperimentalWarning",
+    "scripts/breakwater.ts",
+    "start",
+    "--json",
+    ...options,
+  ];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, {
     encoding: "utf8",
     maxBuffer: 1 << 28,

@@ -35,8 +35,11 @@ function readMarker() {
  */
 export function compile(node, purpose = "all") {
   const built = readMarker();
+  if (built.all === fingerprint("all")) return;
+
   const print = fingerprint(purpose);
-  if (built[purpose] === print || built.all === fingerprint("all")) return;
+  if (built[purpose] === print) return;
+
   say(purpose === "all" ? "Compiling the contracts." : "Compiling the contracts that this command deploys.");
   const build = inRoot("scripts", "tools", "hardhat", "build.ts");
   const { status, signal } = spawnSync(node, ["--disable-warning=ExperimentalWarning", build, purpose], {

@@ -44,7 +44,8 @@ function timeAssess(root: string, options: readonly string[]): number {
   const output = run(
     "--import",
     TELL_CPU_TIME,
-    join(root, "scripts/assess.ts"),
+    join(root, "scripts/breakwater.ts"),
+    "assess",
     ...options,
     "--depth",
     String(DEPTH_USD),

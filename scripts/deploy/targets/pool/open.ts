@@ -1,4 +1,5 @@
 import { ZeroHash, getAddress } from "ethers";
+import { listOutdated, refuseOutdated } from "../../../../committee/chain/refuse-old.ts";
 import type { NetworkParameters } from "../../network-parameters.ts";
 import type { Chain } from "../../../planning/chain.ts";
 import { onOwnProtocol } from "../own-lender/protocol.ts";
@@ -20,7 +21,7 @@ import type { Protocol } from "../../../protocols/deploy.ts";
 import { MARKET_KINDS } from "../../../protocols/table.ts";
 import { listCancellers, namesAnyOf, openRecord } from "../../engine/record.ts";
 import { readStandingContracts } from "../replacement/standing.ts";
-import type { Replacement } from "../replacement/standing.ts";
+import type { KnownContracts, Replacement } from "../replacement/standing.ts";
 import type { Replacing } from "../replacement/steps.ts";
 import { identifyReplaced, listReplacements, listSuccessors } from "../replacement/successors.ts";
 import type { PlannedDeployment } from "../replacement/successors.ts";
@@ -128,6 +129,8 @@ export const openDeployment = async (
   ]);
 
   const replacements = isLive ? await listReplacements({ plan, breakwater }, named.ids, known) : [];
+  await refuseOldParts(chain, known, isChecking ? [] : replacements);
+
   const replacing = await planSuccessors(replacements, planWith);
   const formerAdapters = standing.former.flatMap(({ id, address }) =>
     id.endsWith("Adapter") ? address : [],
@@ -210,6 +213,22 @@ export async function openProtocol(
   throw new ParametersError(
     `The parameters of ${reviewed.name} name no market: add one, such as "addressesProvider".`,
   );
+}
+
+/** A contract of 0.9.0 that nodes cannot work with is accepted only by the run that replaces it. */
+async function refuseOldParts(
+  { rpc }: Chain,
+  known: KnownContracts,
+  replacements: readonly Replacement[],
+): Promise<void> {
+  const findStaying = (id: string): string | undefined =>
+    replacements.some(({ replaced }) => id in replaced) ? undefined : known[id]?.address;
+  const staying = [
+    ["guardian", findStaying("PauseGuardian")],
+    ["ledger", findStaying("SkillLedger")],
+  ] as const;
+
+  refuseOutdated(await listOutdated(staying, rpc, new AbortController().signal));
 }
 
 async function planSuccessors(

@@ -29,12 +29,10 @@ export async function renderCommands(): Promise<string> {
   const names = [...overview.matchAll(/^ {2}([a-z-]+) {2}/gm)].map(([, name = ""]) => name);
 
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8")) as { scripts: Record<string, string> };
-  const table = readFileSync(BREAKWATER, "utf8");
   const entries = Object.entries(scripts)
     .filter(([name]) => !NO_COMMANDS.includes(name))
     .map(([name, line]) => ({ name, words: line.slice(line.search(/\S+\.ts\b/)).split(" ") }));
-  const isAlias = ({ words: [file = ""] }: (typeof entries)[number]): boolean =>
-    table.includes(`import("${file.replace("scripts/", "./")}")`);
+  const isAlias = ({ words: [file] }: (typeof entries)[number]): boolean => file === BREAKWATER;
 
   const aliases = entries.filter(isAlias).map(({ name }) => `\`npm run ${name}\``);
   const others = entries.filter((entry) => !isAlias(entry));

@@ -110,7 +110,7 @@ describe("The linter's rules about imports", () => {
     ["scripts/deploy/engine/run.ts", "scripts/deploy/commands/options.ts", TYPE, "Only its own command"],
     ["committee/proposals/score.ts", "committee/chain/rpc.ts", TYPE, "read no chain"],
     ["committee/proposals/rules/rule.ts", "committee/proposals/chain/dao.ts", TYPE, "read no chain"],
-    ["committee/commands/keys.ts", "committee/node/node.ts", VALUE, "Only main.ts starts"],
+    ["committee/commands/keys.ts", "committee/node/node.ts", VALUE, "Only commands/start-node.ts starts"],
     ["test/fixtures/aReport.ts", "types/ethers-contracts/index.ts", VALUE, "take types"],
     ["contracts/testing/suite.ts", "committee/lib/hex.ts", VALUE, "These are packed alone"],
   ] as const;

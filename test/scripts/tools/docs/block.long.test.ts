@@ -66,7 +66,7 @@ describe("A command that would overwrite a user's text", function () {
     ["out/dataset.json", "research/dataset.ts --data none --out out"],
     [
       "deployments/parameters/mine.json",
-      `scripts/deploy-market.ts --name mine --rpc http://127.0.0.1:1 --key file://none --owner ${address} --signers ${signers}`,
+      `scripts/breakwater.ts market --name mine --rpc http://127.0.0.1:1 --key file://none --owner ${address} --signers ${signers}`,
     ],
   ] as const;
   for (const [file, line] of commands) {

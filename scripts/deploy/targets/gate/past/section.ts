@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import { io } from "../../../../../committee/lib/command-line/io.ts";
 import { readJsonFile } from "../../../../../committee/lib/json-file.ts";
 import { writeJson } from "../../../engine/record.ts";
 import { readPast } from "./read.ts";
@@ -42,7 +43,7 @@ export async function findPastSection(
 
   const text = `## The DAO's past under these terms\n\n${describePast(await readPast(input), input.terms)}`;
   writeJson(file, { subject, search, text });
-  process.stdout.write(
+  io.stdout.write(
     `\n${text}\n\nThe proposal has this section, and ${file} keeps it. Delete that file to read the past again.\n`,
   );
 
