@@ -1,24 +1,17 @@
 // What releases before 0.9.0 stored. Each store, the order, the keystore and the book were written by that release's own code,
 // from made-up values. The recordings and the model are those that it shipped, and 0.5.0's recording is an excerpt. Each
 // node.json and calls.json is an example that its release accepted. The keys guard nothing.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import { gunzipSync } from "node:zlib";
 import { expect } from "chai";
 import { computeAddress, id } from "ethers";
-import { Outbox } from "../../committee/alerts/outbox.ts";
 import { hasSeat, loadConfig } from "../../committee/config.ts";
 import { readOrder, signerOfOrder } from "../../committee/consensus/orders/order.ts";
 import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import type { Note } from "../../committee/jobs/tripwires/freeze-note.ts";
-import { systemClock } from "../../committee/lib/clock.ts";
 import type { Hex } from "../../committee/lib/hex.ts";
 import { fromJson } from "../../committee/lib/json.ts";
 import { loadSigningKey } from "../../committee/lib/keys/keystore.ts";
-import { silentLogger } from "../../committee/lib/logger.ts";
-import { createMetrics } from "../../committee/lib/metrics.ts";
 import type { TimelineEntry } from "../../committee/page/timeline/types.ts";
 import { openNotes } from "../../committee/pool/store.ts";
 import { parseSnapshot } from "../../committee/proposals/snapshot.ts";
@@ -28,11 +21,10 @@ import { STORE_VERSION } from "../../committee/store/migrations.ts";
 import { openSqliteStore } from "../../committee/store/sqlite.ts";
 import type { Store } from "../../committee/store/sqlite.ts";
 import { readBook } from "../../scripts/assess/book.ts";
-import { aReceiver, closeAll, until } from "../committee/alerts/aWebhook.ts";
+import { useSamples } from "./samples.ts";
 
 const anAddress = (digits: string): Hex => `0x${digits.repeat(20)}`;
 const hash = (name: string): Hex => id(name) as Hex;
-const locate = (name: string): string => join(import.meta.dirname, name);
 
 const ORACLE = "0x0000000000000000000000000000000000000001";
 const POOL = anAddress("b0");
@@ -40,26 +32,11 @@ const STORE_VERSIONS = { "0.2.0": 5, "0.3.0": 8, "0.4.0": 10, "0.5.0": 10, "0.7.
 
 describe("What users of earlier releases have stored", function () {
   this.timeout(60_000);
-  let folder: string;
-  let store: Store | undefined;
+  const samples = useSamples(".");
+  const { locate, inFolder, open } = samples;
 
-  beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "breakwater-stored-"))));
-
-  afterEach(async () => {
-    await closeAll();
-    store?.close();
-    store = undefined;
-    rmSync(folder, { recursive: true });
-  });
-
-  function copyStore(release: string): string {
-    const file = join(folder, `${release}.sqlite`);
-    writeFileSync(file, gunzipSync(readFileSync(locate(`${release}/member.sqlite.gz`))));
-
-    return file;
-  }
-
-  const openStore = (release: string): Store => (store = openSqliteStore(copyStore(release)));
+  const copyStore = (release: string): string => samples.copyStore(`${release}/member.sqlite`);
+  const openStore = (release: string): Store => open(copyStore(release));
 
   function query(file: string, sql: string): unknown[] {
     const db = new DatabaseSync(file);
@@ -77,7 +54,7 @@ describe("What users of earlier releases have stored", function () {
       const file = copyStore(release);
       expect(query(file, "PRAGMA user_version")).to.deep.equal([version]);
 
-      const member = (store = openSqliteStore(file));
+      const member = open(file);
       const claim = { domain: hash("domain"), signer: anAddress("51"), round: 7n, observation: {} };
       const other = { ...claim, digest: hash("other"), marketId: hash("proposal") };
       expect([member.claim(other), member.claimProposal(other)]).to.deep.equal([
@@ -94,10 +71,10 @@ describe("What users of earlier releases have stored", function () {
     });
 
   it("has the tables, indices and triggers of a new store afterwards", () => {
-    const fresh = join(folder, "fresh.sqlite");
+    const fresh = inFolder("fresh.sqlite");
     openSqliteStore(fresh).close();
 
-    for (const release of [...Object.keys(STORE_VERSIONS), "0.9.0"]) {
+    for (const release of [...Object.keys(STORE_VERSIONS), "0.9.0", "0.10.0"]) {
       const file = copyStore(release);
       openSqliteStore(file).close();
 
@@ -127,7 +104,7 @@ describe("What users of earlier releases have stored", function () {
   it("opens beside a damaged text, which fails only its reader", () => {
     const file = copyStore("0.3.0");
     query(file, "UPDATE past SET json = x'ffff'");
-    const member = (store = openSqliteStore(file));
+    const member = open(file);
 
     expect(member.groundsOf(7n)).to.equal('{"asset":"é"}');
     expect(() => member.pastOf(ORACLE)).to.throw();
@@ -188,27 +165,14 @@ describe("What users of earlier releases have stored", function () {
     const file = copyStore("0.9.0");
     const [json] = query(file, "SELECT json FROM timeline_progress");
     const { lossesNext, ...progress } = fromJson(json as string) as { lossesNext: bigint; next: bigint };
-    store = openSqliteStore(file);
+    const store = open(file);
 
     expect(lossesNext).to.equal(progress.next);
     expect(fromJson(store.openTimeline().readProgress()!)).to.deep.equal(progress);
   });
 
   it("opens as queued alerts, which are then posted in their order", async () => {
-    const { url, taken } = await aReceiver();
-    const stop = new AbortController();
-    const outbox = new Outbox({
-      config: { ...loadConfig(locate("0.5.0/node.json")), alerts: { webhook: url } },
-      store: openStore("0.5.0"),
-      log: silentLogger,
-      metrics: createMetrics("node"),
-      clock: systemClock,
-      signal: stop.signal,
-    });
-
-    await until(() => taken.length === 2);
-    stop.abort();
-    await outbox.done;
+    const taken = await samples.postQueued("0.5.0/node.json", "0.5.0/member.sqlite", 2);
 
     expect(taken).to.deep.equal(["The price of LINK is wrong.", "LINK is frozen."]);
   });
@@ -226,7 +190,7 @@ describe("What users of earlier releases have stored", function () {
   });
 
   it("opens as a keystore, and an order that its key has signed", async () => {
-    const password = join(folder, "password");
+    const password = inFolder("password");
     writeFileSync(password, "a password for tests\n");
     const key = await loadSigningKey("report key", `keystore://${locate("0.2.0/report.json")}`, password);
     const { domain, order, signature } = readOrder(locate("0.2.0/order.json"));
