@@ -1,7 +1,13 @@
 import { expect } from "chai";
-import { concat, getBytes, hexlify, keccak256, SigningKey } from "ethers";
+import { createRequire } from "node:module";
+import type * as Ethers from "ethers";
 import { keccak, keccakOfHex, recoverPublicKey } from "../../committee/lib/fast-crypto.ts";
 import { fuzz, mutateBytes } from "./mutations.ts";
+
+/** Another instance of ethers than the one in which the tests' process has put our functions. */
+const { concat, getBytes, hexlify, keccak256, SigningKey } = createRequire(import.meta.url)(
+  "ethers",
+) as typeof Ethers;
 
 describe("Fuzzing hashes and signatures", function () {
   this.timeout(600_000);

@@ -1,10 +1,10 @@
-import { availableParallelism } from "node:os";
-import { join, resolve } from "node:path";
-import type { HardhatRuntimeEnvironment } from "hardhat/types/hre";
+import { join, relative, resolve } from "node:path";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult, successfulResult } from "hardhat/utils/result";
-import Mocha from "mocha";
-import { countRun, createReporter, wantsSummary } from "./summary.ts";
+import { duration } from "../../command-line/terminal.ts";
+import { runFiles } from "./mocha-pool.ts";
+import type { FileResult, Job } from "./mocha-pool.ts";
+import { addResult, countRun, sumCounts, wantsSummary } from "./summary.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {
@@ -15,49 +15,52 @@ interface Arguments {
   readonly grepExclude?: string;
 }
 
+const PROGRESS_MS = 15_000;
+
 /** Hardhat's task `test mocha` would take every script under test/ for a test, and run them all on one core. */
 const mochaTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
-  const { testFiles, noCompile, ...options } = given as unknown as Arguments;
+  const { testFiles, noCompile, bail, grep, grepExclude } = given as unknown as Arguments;
   const { coverage, gasStats, gasStatsJson } = hre.globalOptions;
   const all = mochaFiles(coverage ? "contracts" : "quick").map((file) => join(hre.config.paths.root, file));
-  const files = testFiles.length === 0 ? all : testFiles.map((file) => resolve(file));
+  const files = (testFiles.length === 0 ? all : testFiles).map((file) => relative(".", file));
+
   // Hardhat's own runner collects what these options print.
-  if (coverage || gasStats || gasStatsJson !== undefined || options.grepExclude !== undefined)
-    return countRun(await runSuper({ ...given, testFiles: files }));
+  if (coverage || gasStats || gasStatsJson !== undefined || grepExclude !== undefined)
+    return countRun(await runSuper({ ...given, testFiles: files.map((file) => resolve(file)) }));
   if (!noCompile) await hre.tasks.getTask("build").run({});
 
-  return countRun(await runOnEveryCore(files, options, hre));
+  const options = { ...hre.config.test.mocha, ...(grep !== undefined && { grep }), bail };
+  const counts = sumCounts(await runAndTell(files, options));
+  const result = { summary: { ...counts, todo: 0 } };
+
+  return countRun(counts.failed > 0 ? errorResult(result) : successfulResult(result));
 };
 
-/** In parallel Hardhat's runner would load each file twice, and start every process of a test through a transpiler. */
-async function runOnEveryCore(
-  files: readonly string[],
-  { bail, grep }: Pick<Arguments, "bail" | "grep">,
-  { config }: HardhatRuntimeEnvironment,
-) {
-  const mocha = new Mocha({
-    ...config.test.mocha,
-    ...(grep === undefined ? {} : { grep }),
-    ...(wantsSummary && { reporter: createReporter(files) }),
-    bail,
-    jobs: availableParallelism(),
-    require: ["mocha-hooks.ts", ...(wantsSummary ? ["quiet-hooks.ts"] : [])].map((file) =>
-      join(import.meta.dirname, file),
-    ),
-  }).parallelMode();
-  for (const file of files) mocha.addFile(file);
-  process.stdout.write("Running Mocha tests\n");
-  const {
-    passes = 0,
-    failures = 0,
-    pending = 0,
-  } = await new Promise<Partial<Mocha.Stats>>((done) => {
-    const runner = mocha.run((failed) => {
-      done({ ...runner.stats, failures: failed });
-    });
+async function runAndTell(files: readonly string[], options: Job["options"]): Promise<readonly FileResult[]> {
+  const results: FileResult[] = [];
+  const begun = performance.now();
+
+  const tellProgress = (): void => {
+    const { passed, failed } = sumCounts(results);
+    const time = duration(performance.now() - begun);
+    console.log(
+      `  ${results.length} of ${files.length} files after ${time}: ${passed} tests passed, ${failed} failed`,
+    );
+  };
+  const timer = wantsSummary ? setInterval(tellProgress, PROGRESS_MS) : undefined;
+
+  console.log("Running Mocha tests");
+  await runFiles(files, { options, isListed: !wantsSummary }, (result, output) => {
+    results.push(result);
+    addResult(result);
+
+    if (result.failed > 0 && wantsSummary) console.log(`  FAILED  ${result.file}`);
+    process.stdout.write(output);
   });
-  const result = { summary: { passed: passes, failed: failures, skipped: pending, todo: 0 } };
-  return failures > 0 ? errorResult(result) : successfulResult(result);
+  clearInterval(timer);
+
+  for (const { file, failed } of results) if (failed > 0) console.log(`  ${failed} failed in ${file}`);
+  return results;
 }
 
 export default mochaTask;

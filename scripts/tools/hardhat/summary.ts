@@ -1,14 +1,20 @@
-// What `npm test` prints instead of every test's title: progress, failures, and a table by scope.
-import { relative } from "node:path";
+// What `npm test` prints instead of every test's title: a table by scope, and the slowest of the long files.
+import { resolve } from "node:path";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult } from "hardhat/utils/result";
-import Mocha from "mocha";
+import { duration } from "../../command-line/terminal.ts";
 import { table } from "../../report/markdown.ts";
 import { SCOPES, listTests } from "../scopes.ts";
+import { appendResult, readJournal } from "./long-run.ts";
+import type { Counts, FileResult } from "./mocha-pool.ts";
+import { isLong } from "./test-files.ts";
 
 export const wantsSummary = process.env["BREAKWATER_TEST_SUMMARY"] === "true";
+const journal = process.env["BREAKWATER_TEST_JOURNAL"];
+
 // A test may start Hardhat itself.
 delete process.env["BREAKWATER_TEST_SUMMARY"];
+delete process.env["BREAKWATER_TEST_JOURNAL"];
 
 const OUTCOMES = ["passed", "failed", "skipped"] as const;
 type Outcome = (typeof OUTCOMES)[number];
@@ -16,14 +22,25 @@ type Outcome = (typeof OUTCOMES)[number];
 interface SolidityResults {
   readonly suiteResults: readonly {
     readonly id: { readonly source: string };
+    readonly durationNs: bigint;
     readonly testResults: readonly { readonly status: string }[];
   }[];
 }
 
-const SOLIDITY_OUTCOMES: Readonly<Record<string, Outcome>> = { Success: "passed", Skipped: "skipped" };
-const PROGRESS_MS = 15_000;
+const SLOWEST = 10;
 
-const results: { readonly file: string; readonly outcome: Outcome }[] = [];
+const results: FileResult[] = [];
+
+export function addResult(result: FileResult): void {
+  results.push(result);
+  if (journal !== undefined) appendResult(result, journal);
+}
+
+export function sumCounts(some: readonly Counts[]): Counts {
+  const sum = (outcome: Outcome): number => some.reduce((total, counts) => total + counts[outcome], 0);
+
+  return { passed: sum("passed"), failed: sum("failed"), skipped: sum("skipped") };
+}
 
 let ranTests = 0;
 
@@ -38,52 +55,13 @@ export function countRun(result: unknown): unknown {
   return result;
 }
 
-const countOutcomes = (some: typeof results): number[] =>
-  OUTCOMES.map((wanted) => some.filter(({ outcome }) => outcome === wanted).length);
-
-export const createReporter = (files: readonly string[]): Mocha.ReporterConstructor =>
-  class extends Mocha.reporters.Base {
-    constructor(runner: Mocha.Runner) {
-      super(runner);
-      const done = new Set<string>();
-
-      const note =
-        (outcome: Outcome) =>
-        (test: Mocha.Test): void => {
-          const file = relative(".", test.file ?? "");
-          done.add(file);
-          results.push({ file, outcome });
-
-          if (outcome === "failed") console.log(`  FAILED  ${file}: ${test.title}`);
-        };
-      runner.on("pass", note("passed")).on("fail", note("failed")).on("pending", note("skipped"));
-
-      const timer = setInterval(() => {
-        console.log(
-          `  ${done.size} of ${files.length} files: ${this.stats.passes} tests passed, ${this.stats.failures} failed`,
-        );
-      }, PROGRESS_MS);
-
-      runner.once("end", () => {
-        clearInterval(timer);
-        Mocha.reporters.Base.list(this.failures);
-
-        // Mocha names no file if one does not load, or if its worker dies.
-        if (done.has("")) {
-          const silent = files.map((file) => relative(".", file)).filter((file) => !done.has(file));
-          for (const file of silent) console.log(`  NO RESULT  ${file}`);
-        }
-
-        // A worker's crash can be reported after the end.
-        runner.on("fail", (_test, error: unknown) => {
-          console.log(error);
-        });
-      });
-    }
-  };
-
 /** Hardhat's runner of Solidity tests takes no reporter. Its failures are printed by the task `test`, so nothing is lost. */
-export const runSolidityTests: TaskOverrideActionFunction = async (given, _hre, runSuper) => {
+export const runSolidityTests: TaskOverrideActionFunction = async (given, hre, runSuper) => {
+  // No other build has the long ones.
+  const { testFiles, noCompile } = given as { testFiles: readonly string[]; noCompile: boolean };
+  const long = testFiles.filter(isLong).map((file) => resolve(file));
+  if (noCompile && long.length > 0) await hre.solidity.build(long, { quiet: true });
+
   if (!wantsSummary) return countRun(await runSuper(given));
 
   console.log("Running Solidity tests");
@@ -94,10 +72,18 @@ export const runSolidityTests: TaskOverrideActionFunction = async (given, _hre, 
     process.stdout.write = write;
   })) as Partial<Record<"value" | "error", SolidityResults>>;
 
-  for (const { id, testResults } of (result.value ?? result.error)?.suiteResults ?? []) {
-    const file = id.source.replace(/^project\//, "");
-    for (const { status } of testResults)
-      results.push({ file, outcome: SOLIDITY_OUTCOMES[status] ?? "failed" });
+  const suites = (result.value ?? result.error)?.suiteResults ?? [];
+  for (const [source, own] of Map.groupBy(suites, ({ id }) => id.source)) {
+    const tests = own.flatMap(({ testResults }) => testResults);
+    const count = (wanted: string): number => tests.filter(({ status }) => status === wanted).length;
+
+    addResult({
+      file: source.replace(/^project\//, ""),
+      passed: count("Success"),
+      failed: count("Failure"),
+      skipped: count("Skipped"),
+      seconds: own.reduce((sum, { durationNs }) => sum + Number(durationNs) / 1e9, 0),
+    });
   }
 
   return countRun(result);
@@ -117,9 +103,18 @@ function renderScopes(): string {
 
   const rows = SCOPES.flatMap(({ name }) => {
     const own = groups.get(name);
-    return own === undefined ? [] : [[name, ...countOutcomes(own).map(String)]];
+    return own === undefined ? [] : [[name, ...OUTCOMES.map((outcome) => String(sumCounts(own)[outcome]))]];
   });
   return table(["scope", ...OUTCOMES], rows);
+}
+
+/** With the files that had passed before an interruption. */
+function renderSlowest(path: string): string {
+  const all = [...readJournal(path).values()].sort((a, b) => b.seconds - a.seconds);
+  const total = duration(1_000 * all.reduce((sum, { seconds }) => sum + seconds, 0));
+  const rows = all.slice(0, SLOWEST).map(({ file, seconds }) => [file, seconds.toFixed(0)]);
+
+  return `${table(["slowest files", "seconds"], rows)}\n\nAll ${all.length} files took ${total} together.\n`;
 }
 
 export const runAllTests: TaskOverrideActionFunction = async (given, _hre, runSuper) => {
@@ -130,6 +125,7 @@ export const runAllTests: TaskOverrideActionFunction = async (given, _hre, runSu
     return errorResult();
   }
 
+  if (journal !== undefined) console.log(renderSlowest(journal));
   if (wantsSummary)
     console.log(
       results.length === 0 ? "No test has run." : `${renderScopes()}\n\nWith --list, every test is named.`,

@@ -1,7 +1,8 @@
 import { ZeroAddress, getAddress, id, parseEther } from "ethers";
 import { artifacts, network } from "hardhat";
+import { keepOpen } from "../../../scripts/tools/hardhat/chains.ts";
 
-const connection = await network.create();
+const connection = keepOpen(await network.create());
 export const { networkHelpers, ethers } = connection;
 
 const addressOf = (word: string): string => getAddress(`0x${id(word).slice(-40)}`);

@@ -20,7 +20,12 @@ contract SampleTest {
 }`,
   "test/sample.test.ts": `it("is Quiet", () => {});
 it("is left out");
-it("is broken", () => { throw new Error("a reason in Mocha"); });`,
+it("is broken", () => { throw Object.assign(new Error("a reason in Mocha"), { actual: 1n }); });`,
+  "test/dying.test.ts": 'it("ends its process", () => process.exit(0));',
+  "test/rejecting.test.ts": `it("leaves a rejection", async () => {
+  void Promise.reject(new Error("a reason that nobody handles"));
+  await new Promise(() => {});
+});`,
   "test/unloadable.test.ts": 'throw new Error("a reason at the start");',
 };
 
@@ -58,9 +63,10 @@ describe("The summary of npm test", () => {
 
     expect(stdout, stderr).to.contain("a reason in Solidity").and.contain("a reason in Mocha");
     expect(stdout)
-      .to.match(/rest\W+2\W+3\W+1/)
+      .to.match(/rest\W+2\W+5\W+1/)
       .and.not.contain("Quiet");
-    expect(stdout).to.contain("NO RESULT  test/unloadable.test.ts").and.contain("a reason at the start");
+    expect(stdout).to.contain("1 failed in test/unloadable.test.ts").and.contain("a reason at the start");
+    expect(stdout).to.contain("1 failed in test/dying.test.ts").and.contain("a reason that nobody handles");
     expect(status).to.equal(1);
   });
 });
@@ -70,6 +76,7 @@ describe("The options of npm test", () => {
     "--scope core test/contracts/RiskOracle.submit.test.ts": "Name either --scope or files",
     "--scope rest --coverage": "needs a scope of contracts",
     "--long --scope core --coverage": "only with named files",
+    "--resume": "goes on with npm run test:long",
   };
 
   for (const [line, reason] of Object.entries(REFUSALS)) {

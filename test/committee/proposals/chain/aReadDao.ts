@@ -1,4 +1,5 @@
 import { network } from "hardhat";
+import { keepOpen } from "../../../../scripts/tools/hardhat/chains.ts";
 import { createRpc } from "../../../../committee/chain/rpc.ts";
 import type { Rpc } from "../../../../committee/chain/rpc.ts";
 import type { GovernorConfig } from "../../../../committee/config.ts";
@@ -21,7 +22,7 @@ import { PROPOSAL_EVENT } from "../../../fixtures/deployProposalOracle.ts";
 import { deployOracle } from "../../../fixtures/deployOracle.ts";
 import { NEVER } from "./aChainOfLogs.ts";
 
-export const connection = await network.create();
+export const connection = keepOpen(await network.create());
 export const { ethers, networkHelpers } = connection;
 /** Blocks that power must have been held for. */
 export const FRESH = 10;

@@ -2,12 +2,13 @@
 import { parseEther } from "ethers";
 import type { BaseContract } from "ethers";
 import { network } from "hardhat";
+import { keepOpen } from "../../../../scripts/tools/hardhat/chains.ts";
 import { deployExistingDao } from "../../../fixtures/anExistingDao.ts";
 import type { Action } from "../../../fixtures/deployGovernance.ts";
 import { aReviewer, addressOf } from "../../../scripts/proposals/aReviewer.ts";
 import { address, call } from "../aProposal.ts";
 
-const connection = await network.create();
+const connection = keepOpen(await network.create());
 export const { ethers, networkHelpers } = connection;
 
 /** What the DAO has of each: dollars, WETH, a vault's shares, and a deposit of another token in a pool. */

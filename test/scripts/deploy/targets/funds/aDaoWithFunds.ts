@@ -1,12 +1,13 @@
 import { BrowserProvider, resolveAddress } from "ethers";
 import type { AddressLike } from "ethers";
 import { network } from "hardhat";
+import { keepOpen } from "../../../../../scripts/tools/hardhat/chains.ts";
 import { Plan } from "../../../../../scripts/planning/plan.ts";
 import { planGate } from "../../../../../scripts/deploy/targets/funds/incentives.ts";
 import { planRebalancer } from "../../../../../scripts/deploy/targets/funds/treasury.ts";
 import { deployAaveIncentives } from "../../../../fixtures/deployIncentives.ts";
 
-const connection = await network.create();
+const connection = keepOpen(await network.create());
 export const { ethers, networkHelpers } = connection;
 
 const LEVELS = { market: "WETH", enterBps: 20_00, exitBps: 10_00, dwell: 2, maxScoreAge: 7_200 };

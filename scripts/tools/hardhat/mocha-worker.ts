@@ -1,0 +1,94 @@
+// A process that runs the test files that mocha-pool.ts sends it, one after the other.
+import { format } from "node:util";
+import Mocha from "mocha";
+import { useFastCrypto } from "../../../committee/lib/fast-crypto.ts";
+import { closeChains, trackChains } from "./chains.ts";
+import { useFixedGas } from "./fixed-gas.ts";
+import type { Job, Reply } from "./mocha-pool.ts";
+
+const show = process.stdout.write.bind(process.stdout);
+
+let job: Job;
+/** What the file has printed, unless that is shown at once. */
+let held = "";
+
+function hold(text: string | Uint8Array, ...rest: unknown[]): boolean {
+  if (job.isLive) show(text);
+  else held += Buffer.from(text).toString();
+
+  const done = rest.at(-1);
+  if (typeof done === "function") process.nextTick(done);
+  return true;
+}
+
+/** Names every test as Mocha's own reporter does, and leaves the totals to the pool. */
+class ListReporter extends Mocha.reporters.Spec {
+  override epilogue(): void {
+    Mocha.reporters.Base.list(this.failures);
+  }
+}
+
+/** Keeps only what the failed tests have printed, and their reasons. */
+class QuietReporter extends Mocha.reporters.Base {
+  constructor(runner: Mocha.Runner) {
+    super(runner);
+
+    let ofFailures = "";
+    runner.on("pass", () => (held = ""));
+    runner.on("fail", () => {
+      ofFailures += held;
+      held = "";
+    });
+
+    runner.once("end", () => {
+      held = ofFailures;
+      if (this.failures.length > 0) Mocha.reporters.Base.list(this.failures);
+    });
+  }
+}
+
+async function runFile({ file, options, isListed }: Job): Promise<Reply["counts"]> {
+  const mocha = new Mocha({ ...options, reporter: isListed ? ListReporter : QuietReporter }).addFile(file);
+  mocha.lazyLoadFiles(true);
+  await mocha.loadFilesAsync();
+
+  return new Promise((resolve) => {
+    const runner = mocha.run((failed) => {
+      mocha.dispose();
+      resolve({ passed: runner.stats?.passes ?? 0, failed, skipped: runner.stats?.pending ?? 0 });
+    });
+  });
+}
+
+async function answer(): Promise<void> {
+  const counts = await runFile(job).catch((error: unknown) => {
+    hold(format("%s does not load:", job.file, error, "\n"));
+    return { passed: 0, failed: 1, skipped: 0 };
+  });
+  await closeChains();
+
+  const reply: Reply = { counts, output: held, memoryBytes: process.memoryUsage.rss() };
+  held = "";
+  process.send?.(reply);
+}
+
+useFixedGas();
+useFastCrypto();
+trackChains((await import("hardhat")).default);
+
+process.stdout.write = hold;
+process.stderr.write = hold;
+
+// Mocha would let a rejection pass that nobody handles.
+process.on("unhandledRejection", (reason) => {
+  throw reason;
+});
+process.on("uncaughtExceptionMonitor", (error) => {
+  if (process.listenerCount("uncaughtException") === 0) show(format(held, error, "\n"));
+});
+
+process.on("disconnect", () => process.exit());
+process.on("message", (given: Job) => {
+  job = given;
+  void answer();
+});
