@@ -1,3 +1,4 @@
+import { io } from "../lib/command-line/io.ts";
 import { messageOf } from "../lib/errors.ts";
 import { createProxyAgent, describeProxy, fetchThroughProxy } from "../lib/proxy.ts";
 import { guardOutput, hideKeysOf, hostOf } from "../lib/secrets.ts";
@@ -22,7 +23,7 @@ export interface Endpoint {
 
 /** Opens an endpoint; from then on nothing that this process writes holds the URL's keys. */
 export function openEndpoint(url: string, timeoutMs: number, { usesProxy = true } = {}): Endpoint {
-  if (hideKeysOf(url)) guardOutput();
+  if (hideKeysOf(url)) guardOutput([io.stdout, io.stderr]);
   const openLine = (): SocketLine => new SocketLine(url, timeoutMs, createProxyAgent(url));
   const socket = /^wss?:/.test(url) ? openLine() : null;
   const ask = socket

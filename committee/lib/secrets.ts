@@ -1,5 +1,3 @@
-import { io } from "./command-line/io.ts";
-
 /**
  * The one place that redacts. Providers put their keys into endpoint URLs: into the path, the query, `user:password@` or
  * the name of the host. Whoever opens such a URL names it here; whatever is written afterwards goes through `redact`.
@@ -113,10 +111,10 @@ const guarded = new WeakSet<NodeJS.WritableStream>();
  * Lets nothing leave this process unredacted: not what a library says on the console, nor the stack of an error that
  * nobody caught. What the node itself writes is redacted before.
  */
-export function guardOutput(): void {
+export function guardOutput(ofCommand: readonly NodeJS.WritableStream[] = []): void {
   if (!guarded.has(process.stdout)) process.on("uncaughtExceptionMonitor", redactError);
 
-  for (const stream of [process.stdout, process.stderr, io.stdout, io.stderr]) {
+  for (const stream of [process.stdout, process.stderr, ...ofCommand]) {
     if (guarded.has(stream)) continue;
 
     guarded.add(stream);
