@@ -1,5 +1,6 @@
 #!/usr/bin/env -S node --disable-warning=ExperimentalWarning
 import { existsSync } from "node:fs";
+import module from "node:module";
 import { join } from "node:path";
 import { runAsProcess } from "../committee/lib/command-line/command.ts";
 import { runWords } from "./commands.ts";
@@ -14,6 +15,9 @@ if (major < OLDEST[0] || (major === OLDEST[0] && minor < OLDEST[1])) {
   );
   process.exit(1);
 }
+
+// Beside the sources, since anybody can write to the usual temporary folder. Where that is not allowed, nothing is cached.
+module.enableCompileCache(join(import.meta.dirname, "../.breakwater/compiled"));
 
 // The chain of the demo is configured by the clone or the package, wherever the command is called.
 const config = join(import.meta.dirname, "../hardhat.config");

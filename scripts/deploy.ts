@@ -11,13 +11,26 @@ import {
 
 const DEPLOY = "scripts/deploy/commands/deploy.ts";
 
-export const deploy = toRunner(deployCommand, () => {
+/** Refuses a faulty file before the contracts are compiled and the rest of the command is loaded. */
+async function prepareFor(file: string): Promise<void> {
+  const source = (await import("../committee/lib/json-file.ts")).readJsonFile(file);
+
+  const { isGateAlone, readGateParameters } = await import("./deploy/schemas/gate.ts");
+  const { isDeleveragerAlone } = await import("./deploy/schemas/deleverager.ts");
+  const { readNetworkParameters } = await import("./deploy/network-parameters.ts");
+  if (isGateAlone(file)) readGateParameters(file);
+  else if (!isDeleveragerAlone(file)) readNetworkParameters(file, source);
+
   compileFor(DEPLOY);
+}
+
+export const deploy = toRunner(deployCommand, async ({ parameters }) => {
+  await prepareFor(parameters);
   return import("./deploy/commands/deploy.ts");
 });
 
-export const check = toRunner(checkCommand, () => {
-  compileFor(DEPLOY);
+export const check = toRunner(checkCommand, async ({ parameters }) => {
+  await prepareFor(parameters);
   return import("./deploy/commands/check.ts");
 });
 

@@ -10,7 +10,6 @@ import type { Chain } from "../command-line/chain.ts";
 import { keepTalking, say } from "../command-line/terminal.ts";
 import { LostProposalError, choose, listOpenSettings } from "./choose.ts";
 import type { ReviewOptions } from "./commands.ts";
-import { readProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import type { ProposalFile } from "../../committee/proposing/file/proposal-file.ts";
 import { ReviewError, openReviewer, reviewCalls } from "./reviewer.ts";
 import type { Review } from "./reviewer.ts";
@@ -29,8 +28,8 @@ interface Reviews {
   readonly isPartial?: boolean;
 }
 
-export async function main(options: ReviewOptions): Promise<number> {
-  const newProposal = options.file === undefined ? undefined : readProposalFile(options.file);
+/** @param newProposal what the file of the options holds */
+export async function main(options: ReviewOptions, newProposal?: ProposalFile): Promise<number> {
   const chain = options.rpc === undefined ? undefined : await openChain(options.rpc, options.multicall);
   try {
     if (options.watch && chain !== undefined && options.governor !== undefined) {

@@ -1,4 +1,5 @@
 // All that the commands know of a lending protocol. Each has a folder here, and a row in table.ts.
+// Whoever reads a file of parameters loads every row, so a row imports its code only when that is called.
 import type { z } from "zod";
 import type { Reviewed } from "../planning/listings.ts";
 import type { Chain } from "../planning/chain.ts";

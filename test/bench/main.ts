@@ -29,6 +29,7 @@ const PARTS = [
   "report",
   "round",
   "speed",
+  "start-up",
   "treasury",
   "tripwires",
   "weights",
@@ -72,7 +73,7 @@ only what that part costs: ${PARTS.join(", ")}.`,
     rounds: { value: whole(1, 100_000), about: "with the part round or growth: how many are timed" },
     beside: {
       value: FOLDER,
-      about: "with the part round, endpoints or fast-fall: also measure this clone",
+      about: "with the part round, endpoints, fast-fall or start-up: also measure this clone",
     },
     against: {
       value: text("COMMIT", "a commit"),
@@ -96,8 +97,8 @@ only what that part costs: ${PARTS.join(", ")}.`,
     if ((data !== undefined) !== (part === "judge" || part === "weights"))
       throw new UsageError("--data and the part judge or weights need each other");
     if (book !== undefined && part !== "pool") throw new UsageError("--book needs the part pool");
-    if (beside !== undefined && part !== "round" && part !== "endpoints" && part !== "fast-fall")
-      throw new UsageError("--beside needs the part round, endpoints or fast-fall");
+    if (beside !== undefined && !["round", "endpoints", "fast-fall", "start-up"].includes(part ?? ""))
+      throw new UsageError("--beside needs the part round, endpoints, fast-fall or start-up");
     if (beside !== undefined && !existsSync(join(beside, "committee/main.ts")))
       throw new UsageError(`--beside needs a clone of Breakwater: ${beside} has no committee/main.ts`);
     if (rounds !== undefined && part !== "round" && part !== "growth")

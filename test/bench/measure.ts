@@ -24,6 +24,7 @@ import { measurePool } from "./pool.ts";
 import { measureReportGas } from "./report.ts";
 import { measureGrowth, measureRounds } from "./round.ts";
 import { measureSpeed } from "./speed.ts";
+import { measureStartUp } from "./start-up.ts";
 import { measureTreasuryGas } from "./treasury.ts";
 import { measureTripwires } from "./tripwires.ts";
 import { measureWeights } from "./weights.ts";
@@ -55,7 +56,7 @@ const partsFor = ({ markdown, book, books, incident, data = "", rounds, beside, 
   hooks: measureHookGas,
   idle: measureIdleRequests,
   incidents: () => measureIncidents(incident),
-  judge: () => Promise.resolve(measureJudge(data)),
+  judge: () => measureJudge(data),
   "large-pool": () => measureLargePool(against, books),
   ledger: measureLedgerGas,
   liquidity: measureLiquidityGas,
@@ -64,6 +65,7 @@ const partsFor = ({ markdown, book, books, incident, data = "", rounds, beside, 
   report: () => measureReportGas(markdown),
   round: () => measureRounds(rounds, beside),
   speed: () => measureSpeed(against, pairs),
+  "start-up": () => Promise.resolve(measureStartUp(beside)),
   treasury: measureTreasuryGas,
   tripwires: measureTripwires,
   weights: () => measureWeights(data),

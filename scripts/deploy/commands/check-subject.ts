@@ -2,7 +2,8 @@
 import { checkDeployment } from "../checks/deployment.ts";
 import type { Finding } from "../checks/deployment.ts";
 import { readRecord } from "../engine/record.ts";
-import { checkAlone, isDeleveragerAlone, openAlone } from "../targets/deleverager/open.ts";
+import { checkAlone, openAlone } from "../targets/deleverager/open.ts";
+import { isDeleveragerAlone } from "../schemas/deleverager.ts";
 import { checkGate } from "../targets/gate/check.ts";
 import { isGateAlone, readGateParameters } from "../schemas/gate.ts";
 import { openGate } from "../targets/gate/open.ts";

@@ -10,7 +10,7 @@ import type { Target } from "../engine/target.ts";
 import { readNetworkParameters } from "../network-parameters.ts";
 import { readFirstPoliciesTarget, showPoolDifferences } from "../targets/change/first-policies.ts";
 import { readChangeTarget } from "../targets/change/target.ts";
-import { isDeleveragerAlone } from "../targets/deleverager/open.ts";
+import { isDeleveragerAlone } from "../schemas/deleverager.ts";
 import { readDeleveragerTarget } from "../targets/deleverager/target.ts";
 import { toGateTarget } from "../targets/gate/target.ts";
 import { refuseBlindAssets } from "../targets/pool/defences.ts";

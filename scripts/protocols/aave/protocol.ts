@@ -1,10 +1,6 @@
-import { addressSchema } from "../../planning/listings.ts";
+import { addressSchema } from "../../planning/schemas/address.ts";
 import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
-import { aaveMarketAt, onAave } from "./deploy.ts";
-import { readAaveMarket } from "./draft.ts";
-import { openAave } from "./drills.ts";
-import { requireAaveVersion, sectionsIn } from "./version.ts";
 
 export const aave: LendingProtocol<{ addressesProvider: string }> = {
   markets: {
@@ -12,6 +8,9 @@ export const aave: LendingProtocol<{ addressesProvider: string }> = {
       schema: addressSchema,
       hasAaveSections: true,
       async open(reader, provider, reviewed, { deployer }) {
+        const { aaveMarketAt, onAave } = await import("./deploy.ts");
+        const { requireAaveVersion, sectionsIn } = await import("./version.ts");
+
         const { parameters } = reviewed;
         const market = await aaveMarketAt(reader, provider, reviewed);
         await requireAaveVersion(reader, provider, sectionsIn(parameters));
@@ -20,8 +19,8 @@ export const aave: LendingProtocol<{ addressesProvider: string }> = {
       },
     },
   },
-  draft: readAaveMarket,
-  openLender: openAave,
+  draft: async (...given) => (await import("./draft.ts")).readAaveMarket(...given),
+  openLender: async (...given) => (await import("./drills.ts")).openAave(...given),
   undoGrant: undoByTable({
     opposites: {
       "addRiskAdmin(address)": "removeRiskAdmin(address)",

@@ -1,11 +1,7 @@
 import { z } from "zod";
-import { addressSchema as address } from "../../planning/listings.ts";
+import { addressSchema as address } from "../../planning/schemas/address.ts";
 import type { LendingProtocol } from "../protocol.ts";
-import { onComet } from "./deploy.ts";
 import type { CometAddresses } from "./deploy.ts";
-import { readCometMarket } from "./draft.ts";
-import { openComet } from "./drills.ts";
-import { undoCometGrant } from "./undo-grant.ts";
 
 const schema = z.strictObject({
   market: address,
@@ -15,8 +11,8 @@ const schema = z.strictObject({
 });
 
 export const comet: LendingProtocol<{ comet: CometAddresses }> = {
-  markets: { comet: { schema, open: onComet } },
-  draft: readCometMarket,
-  openLender: openComet,
-  undoGrant: undoCometGrant,
+  markets: { comet: { schema, open: async (...given) => (await import("./deploy.ts")).onComet(...given) } },
+  draft: async (...given) => (await import("./draft.ts")).readCometMarket(...given),
+  openLender: async (...given) => (await import("./drills.ts")).openComet(...given),
+  undoGrant: async (...given) => (await import("./undo-grant.ts")).undoCometGrant(...given),
 };

@@ -1,12 +1,13 @@
 // What `deploy` and `check` read of a pool of Compound v2.
 import { getAddress, ZeroAddress } from "ethers";
-import { z } from "zod";
+import type { z } from "zod";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { NATIVE as LOWER_CASE_NATIVE, tokenAbi } from "../../../committee/lib/token.ts";
-import { addressFrom, addressSchema as address, answerOf, named } from "../../planning/listings.ts";
+import { addressFrom, answerOf, named } from "../../planning/listings.ts";
 import type { Reviewed } from "../../planning/listings.ts";
 import { ParametersError } from "../../planning/parameters.ts";
 import type { Plan } from "../../planning/plan.ts";
+import type { compoundV2Schema } from "./schema.ts";
 
 export const COMPTROLLER = new Abi([
   "function _setBorrowCapGuardian(address newBorrowCapGuardian)",
@@ -48,16 +49,6 @@ export const MARKET = new Abi([
 
 /** The chain's own currency, with its checksum, as the parameters have addresses. */
 export const NATIVE = getAddress(LOWER_CASE_NATIVE);
-
-/** `compoundV2` in the parameters. The three guardians keep their powers through the adapters. */
-export const compoundV2Schema = z.strictObject({
-  comptroller: address,
-  pauseGuardian: address,
-  borrowCapGuardian: address.optional(),
-  supplyCapGuardian: address.optional(),
-  /** By symbol, the market whose caps trail where several markets have that token. */
-  markets: z.record(z.string(), address).optional(),
-});
 
 export type CompoundV2Addresses = Readonly<z.infer<typeof compoundV2Schema>>;
 

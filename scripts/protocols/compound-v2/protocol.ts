@@ -1,9 +1,6 @@
 import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
-import { onCompoundV2 } from "./deploy.ts";
-import { readCompoundV2Market } from "./draft.ts";
-import { listSwitches, openComptroller } from "./drills.ts";
-import { compoundV2Schema } from "./pool.ts";
+import { compoundV2Schema } from "./schema.ts";
 import type { CompoundV2Addresses } from "./pool.ts";
 
 export const compoundV2: LendingProtocol<{ compoundV2: CompoundV2Addresses }> = {
@@ -11,11 +8,15 @@ export const compoundV2: LendingProtocol<{ compoundV2: CompoundV2Addresses }> = 
     compoundV2: {
       schema: compoundV2Schema,
       steward: { refusal: "on Compound v2 a lower collateral factor makes standing loans liquidatable" },
-      open: (reader, addresses, reviewed, { rpc }) => onCompoundV2(reader, addresses, reviewed, rpc),
+      open: async (reader, addresses, reviewed, { rpc }) =>
+        (await import("./deploy.ts")).onCompoundV2(reader, addresses, reviewed, rpc),
     },
   },
-  draft: readCompoundV2Market,
-  openLender: (site) => openComptroller(site, listSwitches),
+  draft: async (...given) => (await import("./draft.ts")).readCompoundV2Market(...given),
+  async openLender(site) {
+    const { listSwitches, openComptroller } = await import("./drills.ts");
+    return openComptroller(site, listSwitches);
+  },
   undoGrant: undoByTable({
     seats: {
       "_setPauseGuardian(address)": "pauseGuardian()",

@@ -1,11 +1,8 @@
 import { z } from "zod";
 import { hex } from "../../../committee/lib/schema.ts";
-import { addressSchema as address } from "../../planning/listings.ts";
+import { addressSchema as address } from "../../planning/schemas/address.ts";
 import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
-import { onMetaMorpho, onVaultV2 } from "./deploy.ts";
-import { readMorphoMarket } from "./draft.ts";
-import { openMorpho } from "./drills.ts";
 
 const metaMorpho = z.strictObject({
   vault: address,
@@ -17,14 +14,19 @@ export const morpho: LendingProtocol<{
   morphoVaultV2: { vault: string };
 }> = {
   markets: {
-    metaMorpho: { schema: metaMorpho, steward: "caps", open: onMetaMorpho },
+    metaMorpho: {
+      schema: metaMorpho,
+      steward: "caps",
+      open: async (...given) => (await import("./deploy.ts")).onMetaMorpho(...given),
+    },
     morphoVaultV2: {
       schema: z.strictObject({ vault: address }),
       steward: "caps",
-      open: (reader, { vault }, reviewed) => onVaultV2(reader, vault, reviewed),
+      open: async (reader, { vault }, reviewed) =>
+        (await import("./deploy.ts")).onVaultV2(reader, vault, reviewed),
     },
   },
-  draft: readMorphoMarket,
-  openLender: openMorpho,
+  draft: async (...given) => (await import("./draft.ts")).readMorphoMarket(...given),
+  openLender: async (...given) => (await import("./drills.ts")).openMorpho(...given),
   undoGrant: undoByTable({ seats: { "setCurator(address)": "curator()" } }),
 };

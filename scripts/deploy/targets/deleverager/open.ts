@@ -1,8 +1,6 @@
 import { basename } from "node:path";
 import { ZeroAddress, dataSlice, getAddress } from "ethers";
-import { z } from "zod";
 import { readJsonFile } from "../../../../committee/lib/json-file.ts";
-import { integer } from "../../../../committee/lib/schema.ts";
 import { aaveMarketAt } from "../../../protocols/aave/deploy.ts";
 import { requireAaveVersion } from "../../../protocols/aave/version.ts";
 import { checkRoles } from "../../checks/roles.ts";
@@ -12,37 +10,11 @@ import type { Finding } from "../../checks/deployment.ts";
 import { namesAnyOf, openRecord } from "../../engine/record.ts";
 import { ParametersError, parseWith } from "../../../planning/parameters.ts";
 import { Plan, addressOf } from "../../../planning/plan.ts";
-import { account } from "../../schemas/gate.ts";
 import { readStandingContracts } from "../replacement/standing.ts";
 import type { Replacement } from "../replacement/standing.ts";
 import { identifyReplaced, listSuccessors } from "../replacement/successors.ts";
-import { replacesSchema } from "../../schemas/replaces.ts";
+import { deleveragerAloneSchema } from "../../schemas/deleverager.ts";
 import type { OpenOptions } from "../../engine/record.ts";
-
-/** Parameters of a deleverager without a committee. */
-const schema = z.strictObject({
-  notes: z.record(z.string(), z.string()).optional(),
-  chainId: integer(1, Number.MAX_SAFE_INTEGER, "chain ids"),
-  addressesProvider: account,
-  replaces: replacesSchema,
-  deleverager: z.strictObject({
-    /** Holds every role: may disable an asset, and enable it again. */
-    admin: account,
-    /** May disable besides the admin. */
-    brake: account.optional(),
-  }),
-});
-
-/** Whether a file of parameters asks for a deleverager, and for nothing of a committee. */
-export function isDeleveragerAlone(file: string): boolean {
-  const { json } = readJsonFile(file);
-  return (
-    typeof json === "object" &&
-    json !== null &&
-    "deleverager" in json &&
-    !("committee" in json || "reserves" in json)
-  );
-}
 
 export type AloneDeployment = Awaited<ReturnType<typeof openAlone>>;
 
@@ -54,7 +26,7 @@ export async function openAlone(file: string, url: string, options: OpenOptions 
     addressesProvider,
     deleverager,
     replaces = [],
-  } = parseWith(schema, () => [], file, source.json, source);
+  } = parseWith(deleveragerAloneSchema, () => [], file, source.json, source);
   const name = basename(file, ".json");
   const { chain, folder, record } = await openRecord(file, { name, chainId }, url, options);
   if (record?.contracts["Committee"] !== undefined)
