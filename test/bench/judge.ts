@@ -11,14 +11,14 @@ import { readFullCard, runJudge, writeStretched } from "../scripts/judge/fixture
 const FROM = "2024-07-01";
 
 /** What `judge` says of sound and of bad models on bitcoin and ether alone, and how long it takes. */
-export function measureJudge(data: string): object {
+export async function measureJudge(data: string): Promise<object> {
   const folder = mkdtempSync(join(tmpdir(), "breakwater-judge-"));
   const figures: Record<string, object> = {};
 
-  function judge(model: string): FullCard {
+  async function judge(model: string): Promise<FullCard> {
     const out = join(folder, "cards", basename(model));
     const started = performance.now();
-    const { text } = runJudge(
+    const { text } = await runJudge(
       folder,
       "--model",
       model,
@@ -43,14 +43,15 @@ export function measureJudge(data: string): object {
   }
 
   try {
-    const [first] = candidateNames().map(judge);
+    const cards: FullCard[] = [];
+    for (const name of candidateNames()) cards.push(await judge(name));
 
-    judge(writeStretched(join(folder, "constant"), 0, baseline.trainingBase));
+    await judge(writeStretched(join(folder, "constant"), 0, baseline.trainingBase));
 
     // With hindsight, these two bad models get the right mean, which makes them hard to tell.
-    const usual = first!.measures.sizes.map(({ observed }) => observed);
-    judge(writeStretched(join(folder, "constant-with-hindsight"), 0, usual));
-    judge(writeStretched(join(folder, "overconfident"), 2, usual));
+    const usual = cards[0]!.measures.sizes.map(({ observed }) => observed);
+    await judge(writeStretched(join(folder, "constant-with-hindsight"), 0, usual));
+    await judge(writeStretched(join(folder, "overconfident"), 2, usual));
 
     return figures;
   } finally {

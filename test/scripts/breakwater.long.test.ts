@@ -34,7 +34,9 @@ describe("The command breakwater in a clone", () => {
   });
 
   it("runs the same commands as their aliases, and refuses others", () => {
-    expect(breakwater("check", "--help").stdout).to.equal(run("scripts/deploy-check.ts", "--help").stdout);
+    expect(breakwater("check", "--help").stdout).to.equal(
+      run("scripts/breakwater.ts", "check", "--help").stdout,
+    );
     expect(breakwater("doctor", "--help").stdout)
       .to.equal(run("committee/main.ts", "doctor", "--help").stdout)
       .and.include("npx breakwater doctor");

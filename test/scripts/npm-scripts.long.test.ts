@@ -37,6 +37,8 @@ const RUN_EACH = `
   const { resolve } = await import("node:path");
   const outcomes = [];
   const print = process.stdout.write.bind(process.stdout);
+  const exit = process.exit.bind(process);
+  process.exit = (code) => (process.exitCode = code);
   for (const [i, [program, ...args]] of JSON.parse(process.argv[1]).entries()) {
     const outcome = { code: 0, stdout: "", stderr: "" };
     for (const name of ["stdout", "stderr"]) process[name].write = (text) => (outcome[name] += text);
@@ -46,7 +48,7 @@ const RUN_EACH = `
     outcome.code = process.exitCode;
     outcomes.push(outcome);
   }
-  print(JSON.stringify(outcomes), () => process.exit(0));`;
+  print(JSON.stringify(outcomes), () => exit(0));`;
 
 const runEach = (cwd: string, lines: readonly (readonly string[])[]): readonly Outcome[] => {
   const args = ["--disable-warning=ExperimentalWarning", "--input-type=module", "-e", RUN_EACH];

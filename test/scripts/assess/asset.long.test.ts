@@ -1,8 +1,8 @@
-import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
+import { runBreakwater } from "../../fixtures/runBreakwater.ts";
 import { draftAsset } from "../../../scripts/assess/draft/asset.ts";
 import type { AssetDraft } from "../../../scripts/assess/draft/asset-report.ts";
 import { describeDraft } from "../../../scripts/assess/draft/asset-report.ts";
@@ -182,13 +182,10 @@ describe("assess --bands", function () {
     expect(() => optionsOf("--example", "--ltv", "80")).to.throw("--ltv goes with --bands only");
   });
 
-  it("prints docs/example/pearl.json for the command in the tutorial", () => {
+  it("prints docs/example/pearl.json for the command in the tutorial", async () => {
     const manual = readFileSync(join(ROOT, "docs/your-own-market.md"), "utf8");
     const [, words = ""] = /^npx breakwater (assess --bands .*) > pearl\.json$/m.exec(manual) ?? [];
-    const printed = execFileSync(process.execPath, ["scripts/breakwater.ts", ...words.split(" ")], {
-      cwd: ROOT,
-      encoding: "utf8",
-    });
+    const { stdout: printed } = await runBreakwater(ROOT, words.split(" "));
 
     const leavesOf = (value: unknown, path = ""): (readonly [string, unknown])[] =>
       typeof value === "object" && value !== null

@@ -1,8 +1,5 @@
 import { expect } from "chai";
-import { execFile } from "node:child_process";
 import { appendFileSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { promisify } from "node:util";
 import { savePrices, saveReport } from "../../../scripts/assess/files.ts";
 import { asHtml } from "../../../scripts/assess/html.ts";
 import { examplePrices } from "../../../scripts/assess/prices.ts";
@@ -10,9 +7,9 @@ import { asJson, asText } from "../../../scripts/assess/text.ts";
 import type { Assessment } from "../../../scripts/assess/types.ts";
 import { startProgress } from "../../../scripts/command-line/terminal.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
+import { runBreakwater } from "../../fixtures/runBreakwater.ts";
 import { aFolder, assessAll, assessOne, HEADER, listenToErrors, optionsOf, refusalOf } from "./assessing.ts";
 
-const PROGRAM = join(import.meta.dirname, "../../../scripts/assess.ts");
 const CALM = "2022-06-10T00";
 const HOSTILE = "<script>x</script>\u001b[2J\u202e'|";
 
@@ -35,7 +32,7 @@ describe("npx breakwater assess", () => {
   });
 
   it("prints one JSON object of the example, with seven members and the worse of two depths", async () => {
-    const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, "--example", "--json"]);
+    const { stdout } = await runBreakwater(".", ["assess", "--example", "--json"]);
     const { loans, debtUsd, judgedShare, scoreBps, members, falls, cases, sources } = JSON.parse(
       stdout,
     ) as Assessment;

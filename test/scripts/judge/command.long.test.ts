@@ -44,8 +44,8 @@ describe("npx breakwater judge", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("finds a shipped model level, on hours that nobody was trained on", () => {
-    const { status, text } = judge("gramian-cnn");
+  it("finds a shipped model level, on hours that nobody was trained on", async () => {
+    const { status, text } = await judge("gramian-cnn");
 
     expect(text)
       .to.contain("gramian-cnn is about level with the committee.")
@@ -55,8 +55,8 @@ describe("npx breakwater judge", function () {
     expect(status).to.equal(0);
   });
 
-  it("finds a constant that is too high worse, and warns of its unknown dates and of its chance for a stablecoin", () => {
-    const { text } = judge(constant, "--seat", "2");
+  it("finds a constant that is too high worse, and warns of its unknown dates and of its chance for a stablecoin", async () => {
+    const { text } = await judge(constant, "--seat", "2");
     expect(text)
       .to.contain("constant is worse than")
       .and.contain("may flatter it")
@@ -73,37 +73,39 @@ describe("npx breakwater judge", function () {
       .and.not.contain(folder);
   });
 
-  it("finds an overconfident model worse", () => {
+  it("finds an overconfident model worse", async () => {
     const model = writeStretched(join(folder, "bold"), 3);
 
-    expect(judge(model).text).to.contain("bold is worse than");
+    expect((await judge(model)).text).to.contain("bold is worse than");
     expect(readFullCard(model).measures.calibration.model.slope).to.be.below(0.6);
   });
 
-  it("gives no verdict on the few days after a model's own training", () => {
+  it("gives no verdict on the few days after a model's own training", async () => {
     const model = writeStretched(join(folder, "late"), 3, USUAL_CHANCES, {
       trained: { range: { to: "2024-05-01" } },
     });
-    const { status, text } = judge(model);
+    const { status, text } = await judge(model);
 
     expect(text).to.contain("No verdict on late: it takes 90 days").and.contain("from 2024-05-05");
     expect(status).to.equal(1);
   });
 
-  it("prints no gain where no fall came", () => {
+  it("prints no gain where no fall came", async () => {
     const prices = writePrices(join(folder, "calm"), "2024-06-01", 120, 0.0005);
-    const { text } = runJudge(folder, "--model", constant, "--prices", prices, "--out", "calm-card");
+    const { text } = await runJudge(folder, "--model", constant, "--prices", prices, "--out", "calm-card");
 
     expect(text).to.contain("No fall came").and.not.contain("a gain of");
   });
 
-  it("keeps the last card if no hour can be judged, and never replaces somebody else's file", () => {
-    expect(judge(constant, "--to", "2023-07-01").text).to.contain("were trained on all of these hours");
+  it("keeps the last card if no hour can be judged, and never replaces somebody else's file", async () => {
+    expect((await judge(constant, "--to", "2023-07-01")).text).to.contain(
+      "were trained on all of these hours",
+    );
     expect(readFullCard(constant).verdict).to.equal("worse");
 
     mkdirSync(join(folder, "own"));
     writeFileSync(join(folder, "own/card.html"), "mine");
-    expect(judge(constant, "--out", "own").text).to.contain("is left as it is");
+    expect((await judge(constant, "--out", "own")).text).to.contain("is left as it is");
   });
 
   describe("and then a proposal for that model", () => {

@@ -1,4 +1,3 @@
-import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { hashOf } from "../../../committee/scoring/inference/model.ts";
@@ -15,8 +14,8 @@ import {
   intAttribute,
   intsAttribute,
 } from "../../committee/commands/doctor/model/fixtures.ts";
+import { runBreakwater } from "../../fixtures/runBreakwater.ts";
 
-const ENTRY = join(import.meta.dirname, "../../../scripts/breakwater.ts");
 const HOUR_MS = 3_600_000;
 
 /** About how often each fall follows in the prices of `writePrices`. */
@@ -97,13 +96,13 @@ export function writePrices(folder: string, from: string, days: number, volatili
   return folder;
 }
 
-export function runJudge(cwd: string, ...args: readonly string[]): { status: number | null; text: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [ENTRY, "judge", ...args], {
-    cwd,
-    encoding: "utf8",
-  });
+export async function runJudge(
+  cwd: string,
+  ...args: readonly string[]
+): Promise<{ status: number; text: string }> {
+  const { code, stdout, stderr } = await runBreakwater(cwd, ["judge", ...args]);
 
-  return { status, text: stderr + stdout };
+  return { status: code, text: stderr + stdout };
 }
 
 export const readFullCard = (folder: string): FullCard =>

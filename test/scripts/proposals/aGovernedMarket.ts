@@ -1,4 +1,3 @@
-import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,14 +7,7 @@ import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import { STORIES, aLendingPool } from "../../committee/pool/aLendingPool.ts";
 import { deployGovernance } from "../../fixtures/deployGovernance.ts";
 import { deployOracle } from "../../fixtures/deployOracle.ts";
-
-const ENTRY = join(import.meta.dirname, "../../../scripts/breakwater.ts");
-
-export interface Ended {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
+import { runBreakwater } from "../../fixtures/runBreakwater.ts";
 
 /** A real Aave market with one loan, its DAO and an oracle that lists WETH, behind an endpoint; and a folder to work in. */
 export async function aGovernedMarket() {
@@ -52,13 +44,7 @@ export async function aGovernedMarket() {
     rpc: `http://127.0.0.1:${server.port}`,
     governor: await dao.governor.getAddress(),
     key: `file://${write("author.key", author.privateKey)}`,
-    breakwater: (...words: string[]): Promise<Ended> =>
-      new Promise((resolve) => {
-        const args = ["--disable-warning=ExperimentalWarning", ENTRY, ...words];
-        execFile(process.execPath, args, { cwd: folder }, (error, stdout, stderr) => {
-          resolve({ code: Number(error?.code ?? 0), stdout, stderr });
-        });
-      }),
+    breakwater: (...words: string[]) => runBreakwater(folder, words),
     close: async (): Promise<void> => {
       await server.close();
       rmSync(folder, { recursive: true });

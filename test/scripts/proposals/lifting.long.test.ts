@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Interface, parseEther } from "ethers";
+import type { Ended } from "../../fixtures/runBreakwater.ts";
 import { RUNGS } from "../../../committee/page/types.ts";
 import { aGovernedMarket } from "./aGovernedMarket.ts";
-import type { Ended } from "./aGovernedMarket.ts";
 
 const RUNBOOK = readFileSync(join(import.meta.dirname, "../../../docs/runbook.md"), "utf8");
 const RECIPE = /### Aave\n[^]*?```text\n([^]*?)```/.exec(RUNBOOK)![1]!;

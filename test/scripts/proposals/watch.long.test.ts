@@ -1,7 +1,4 @@
 import { expect } from "chai";
-import { execFile, spawn } from "node:child_process";
-import type { ChildProcess } from "node:child_process";
-import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,14 +9,12 @@ import { aReceiver, closeAll } from "../../committee/alerts/aWebhook.ts";
 import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
 import type { FundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
 import { eventually } from "../../fixtures/committee/aCommittee.ts";
-import type { Ended } from "./aGovernedMarket.ts";
+import { runBreakwater, startBreakwater } from "../../fixtures/runBreakwater.ts";
 
-const ENTRY = join(import.meta.dirname, "../../../scripts/breakwater.ts");
 const SLACK_KEY = "SlackWebhookKey123";
 
 describe("The command review, as a DAO's watchdog", () => {
   const folder = mkdtempSync(join(tmpdir(), "breakwater-watch-"));
-  const children: ChildProcess[] = [];
   let dao: FundedDao;
   let server: Awaited<ReturnType<typeof serveRpc>>;
   let refusesOldLogs = false;
@@ -46,43 +41,22 @@ describe("The command review, as a DAO's watchdog", () => {
   });
 
   after(async () => {
-    for (const child of children) child.kill("SIGKILL");
     await closeAll();
     await server.close();
     rmSync(folder, { recursive: true });
   });
 
-  const review = (...words: string[]): Promise<Ended> =>
-    new Promise((resolve) => {
-      execFile(
-        process.execPath,
-        [ENTRY, "review", ...reading, ...words],
-        { cwd: folder },
-        (error, stdout, stderr) => {
-          resolve({ code: Number(error?.code ?? 0), stdout, stderr });
-        },
-      );
-    });
+  const review = (...words: string[]) => runBreakwater(folder, ["review", ...reading, ...words]);
 
   /** Starts a watch, and resolves with what stops it and returns its output. */
   async function startWatch(...words: string[]): Promise<() => Promise<string>> {
-    const child = spawn(process.execPath, [ENTRY, "review", ...reading, "--watch", ...words], {
-      cwd: folder,
-    });
-    children.push(child);
-
-    let printed = "";
-    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (printed += String(text)));
-    await eventually(
-      "the watch has started",
-      () => printed.includes("The web app is at") || child.exitCode !== null,
-    );
-    expect(child.exitCode, printed).to.equal(null);
+    const watch = startBreakwater(folder, ["review", ...reading, "--watch", ...words]);
+    await watch.waitFor(/The web app is at/);
 
     return async () => {
-      child.kill("SIGINT");
-      expect(await once(child, "close"), printed).to.deep.equal([0, null]);
-      return printed;
+      const { code, stdout, stderr } = await watch.stop();
+      expect(code, stderr).to.equal(0);
+      return stdout + stderr;
     };
   }
 
