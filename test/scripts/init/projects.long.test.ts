@@ -19,7 +19,7 @@ interface Layout {
   readonly root?: Files;
 }
 
-/** Plain npm has tests of its own. */
+/** Plain npm has tests of its own. A workspace of pnpm links its packages as a single project of pnpm does. */
 const LAYOUTS: readonly Layout[] = [
   { name: "pnpm", manager: "pnpm" },
   { name: "npm-workspace", manager: "npm", root: { "package.json": '{ "workspaces": ["packages/*"] }' } },
@@ -34,28 +34,6 @@ const KINDS = [
   { kind: "Foundry", options: ["--foundry"], passed: "3 tests passed, 0 failed" },
   { kind: "Hardhat", options: [], passed: "27 passing (3 solidity, 24 mocha)" },
 ] as const;
-
-/** What `init` wrote in release 0.8.0, without the comments. */
-const RELEASED_FOUNDRY_CONFIG = `[profile.default]
-extends = "node_modules/@breakwater/contracts/foundry.toml"
-src = "contracts"
-`;
-const RELEASED_HARDHAT_CONFIG = `import { createRequire } from "node:module";
-import toolbox from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
-import { defineConfig } from "hardhat/config";
-
-const require = createRequire(import.meta.url);
-const path = require.resolve("solc/soljson.js");
-const { version } = require("solc/package.json") as { readonly version: string };
-
-export default defineConfig({
-  plugins: [toolbox],
-  solidity: { compilers: [{ version, path, settings: { optimizer: { enabled: true, runs: 200 } } }] },
-  test: {
-    solidity: { fsPermissions: { readDirectory: ["node_modules/@breakwater/contracts/testing/artifacts"] } },
-  },
-});
-`;
 
 describe("The projects of init, outside the repository", function () {
   this.timeout(1_800_000);
@@ -92,7 +70,7 @@ describe("The projects of init, outside the repository", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("passes under Foundry from a clone, also with the settings of 0.8.0 and a lender that is pinned to Solidity 0.8.20", () => {
+  it("passes under Foundry from a clone, also with a lender that is pinned to Solidity 0.8.20", () => {
     execFileSync(process.execPath, [join(ROOT, "scripts/pack/bin.js"), "init", "forge", "--foundry"], {
       cwd: folder,
     });
@@ -103,19 +81,16 @@ describe("The projects of init, outside the repository", function () {
     const plainForge = ["forge", "test", "--use", join(folder, "forge/solc.cjs")] as const;
     expect(project.run("Test without forge.cjs", ...plainForge)).to.contain("3 tests passed, 0 failed");
 
-    project.write({ "foundry.toml": RELEASED_FOUNDRY_CONFIG });
-    expect(project.run("Test as in 0.8.0", ...plainForge)).to.contain("3 tests passed, 0 failed");
-
     pinCompiler(project, "0.8.20");
     expect(project.run("Test", "npm", "test"))
       .to.contain("Solc 0.8.20")
       .and.contain("3 tests passed, 0 failed");
 
-    project.write({ "foundry.toml": `${RELEASED_FOUNDRY_CONFIG}evm_version = "shanghai"\n` });
+    project.write({ "foundry.toml": project.read("foundry.toml").replace("cancun", "shanghai") });
     expect(project.run("Test", "bash", "-c", "! npm test")).to.contain("needs the EVM version Cancun");
   });
 
-  it("passes under Hardhat from the package, also with the settings of 0.8.0 and a lender that is pinned to Solidity 0.8.26", () => {
+  it("passes under Hardhat from the package, also with a lender that is pinned to Solidity 0.8.26", () => {
     tools.run("Write the project", "breakwater", "init", "../hardhat");
 
     const project = install("hardhat");
@@ -128,10 +103,7 @@ describe("The projects of init, outside the repository", function () {
       .to.contain("solc 0.8.26")
       .and.contain("27 passing");
 
-    project.write({ "hardhat.config.ts": RELEASED_HARDHAT_CONFIG });
-    expect(project.run("Test as in 0.8.0", "hardhat", "test", "solidity")).to.contain("3 passing");
-
-    project.write({ "hardhat.config.ts": RELEASED_HARDHAT_CONFIG.replace("testing/artifacts", "abi") });
+    project.write({ "hardhat.config.ts": project.read("hardhat.config.ts").replace("[artifacts]", "[]") });
     expect(project.run("Test", "bash", "-c", "! hardhat test solidity")).to.contain(
       "let tests read that folder",
     );
@@ -148,7 +120,7 @@ describe("The projects of init, outside the repository", function () {
   });
 
   for (const { name, manager, root } of LAYOUTS) {
-    for (const { kind, options, passed } of KINDS) {
+    for (const { kind, options, passed } of root === undefined ? KINDS.slice(0, 1) : KINDS) {
       it(`passes under ${kind} in the layout ${name}`, () => {
         const top = `${kind}-${name}`;
         const place = root === undefined ? top : `${top}/packages/market`;

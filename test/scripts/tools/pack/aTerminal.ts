@@ -1,6 +1,5 @@
 import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { setTimeout as delay } from "node:timers/promises";
+import { EventEmitter, once } from "node:events";
 import { AS_IN_A_TERMINAL } from "../../../../scripts/tools/pack/example.ts";
 import type { Project } from "../../../../scripts/tools/pack/project.ts";
 
@@ -19,7 +18,12 @@ export function openTerminal(project: Project): Terminal {
   const closed = once(shell, "exit");
 
   let printed = "";
-  for (const stream of [shell.stdout, shell.stderr]) stream.on("data", (text) => (printed += String(text)));
+  const output = new EventEmitter();
+  for (const stream of [shell.stdout, shell.stderr])
+    stream.on("data", (text) => {
+      printed += String(text);
+      output.emit("more");
+    });
   shell.stdin.write(`${AS_IN_A_TERMINAL}\n`);
 
   return {
@@ -29,7 +33,7 @@ export function openTerminal(project: Project): Terminal {
 
       while (!printed.includes(PROMPT, start)) {
         if (shell.exitCode !== null) throw new Error(`A command failed:\n${printed}`);
-        await delay(100);
+        await Promise.race([once(output, "more"), closed]);
       }
       return printed.slice(start);
     },
