@@ -85,13 +85,21 @@ function standInForForge(): string {
   return bin;
 }
 
+/** For each solver, halmos's own too. A property whose solvers run out of it stays open. */
+const SOLVER_MB = "2048";
+
 function prove(names: string): Results {
   const halmos = pythonTool("halmos");
   build();
   const json = join(FOLDER, "result.json");
   // Any panic fails a proof, in the contracts or in what the proof computes itself.
   const limits = ["--loop", "40", "--solver-timeout-assertion", "0", "--panic-error-codes", "*"];
-  const solver = ["--solver-command", `${pythonTool("python3")} ${PORTFOLIO}`];
+  const solver = [
+    "--solver-command",
+    `${pythonTool("python3")} ${PORTFOLIO} ${SOLVER_MB}`,
+    "--solver-max-memory",
+    SOLVER_MB,
+  ];
   const args = ["--root", FOLDER, "--json-output", json, "--function", names, ...solver, ...limits];
   const { status } = spawnSync(halmos, args, {
     stdio: "inherit",

@@ -1,10 +1,12 @@
 """Asks two solvers the same question and gives the answer of the first that has one: yices ends with sums, z3 with what
 follows from facts about products, and neither with both.
 
-Usage: portfolio.py QUERY.smt2, with yices-smt2 and z3 beside the Python that runs it.
+Usage: portfolio.py MEGABYTES QUERY.smt2, with yices-smt2 and z3 beside the Python that runs it. A solver that needs more
+memory than that gives no answer.
 """
 
 import os
+import resource
 import subprocess
 import sys
 import tempfile
@@ -19,7 +21,10 @@ SOLVERS = (
 POLL_S = 0.01
 
 
-def main(query: str) -> int:
+def main(megabytes: int, query: str) -> int:
+    # Each solver inherits this limit.
+    resource.setrlimit(resource.RLIMIT_AS, (megabytes * 2**20, megabytes * 2**20))
+
     answers = [tempfile.TemporaryFile("w+") for _ in SOLVERS]
     running = [
         subprocess.Popen([*solver, query], stdout=answer, stderr=subprocess.DEVNULL)
@@ -49,4 +54,4 @@ def main(query: str) -> int:
             process.wait()
 
 
-sys.exit(main(sys.argv[1]))
+sys.exit(main(int(sys.argv[1]), sys.argv[2]))
