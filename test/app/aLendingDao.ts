@@ -5,10 +5,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { Wallet, ZeroAddress, id, parseEther, zeroPadValue } from "ethers";
 import { serveRpc } from "../../scripts/local-chain/rpc.ts";
+import { systemClock } from "../../committee/lib/clock.ts";
 import { STORIES, aLendingPool } from "../committee/pool/aLendingPool.ts";
 import { beginHourAfter } from "../fixtures/committee/aCommittee.ts";
 import { deployGovernedChain, startGovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
 import { aMarket } from "../fixtures/deployOracle.ts";
+import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
 
 const ENTRY = join(import.meta.dirname, "../../scripts/breakwater.ts");
 
@@ -70,9 +72,14 @@ export async function aLendingDao() {
       const pools = [{ pool, assets: {} }];
       // The example's guardian is a precompile, which burns all gas that it is given.
       const own = { ...chain.addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined };
-      return startGovernedCommittee(world, [0, 1, 2, 3, 4], (member) => ({
-        config: member === 0 ? { chain: own, pools, page: { listen: "127.0.0.1:0" } } : { pools },
-      }));
+      return startGovernedCommittee(
+        world,
+        [0, 1, 2, 3, 4],
+        (member) => ({
+          config: member === 0 ? { chain: own, pools, page: { listen: "127.0.0.1:0" } } : { pools },
+        }),
+        createMemoryHub({ clock: systemClock }),
+      );
     },
   };
 }

@@ -5,7 +5,6 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { network } from "hardhat";
 import type { KeepingState } from "../../committee/jobs/ledger/job.ts";
-import { systemClock } from "../../committee/lib/clock.ts";
 import type { RunningNode } from "../../committee/node/node.ts";
 import type { PageState } from "../../committee/page/types.ts";
 import { openSqliteStore } from "../../committee/store/sqlite.ts";
@@ -27,13 +26,12 @@ import { expectNearly } from "../fixtures/nearly.ts";
 
 const CANDIDATE = id("a candidate");
 const QUORUM = [0, 1, 2, 3, 4];
-const TIMING = { pollMs: 20, revealDelayMs: 10_000, graceMs: 200, roundTimeoutMs: 200_000, stageMs: 15_000 };
 
 /** One story on one chain. Member 0 keeps the ledger, and runs a candidate that expects falls which never come. */
 describe("A model in shadow", function () {
   this.timeout(900_000);
   this.bail(true);
-  const hub = createMemoryHub({ clock: systemClock });
+  const hub = createMemoryHub();
   const nodes: RunningNode[] = [];
   let chain: CommitteeChain;
   let ledger: SkillLedger;
@@ -49,7 +47,6 @@ describe("A model in shadow", function () {
     const runs = member === 0;
     const own = { keep: true, shadow: { address: await shadow.getAddress(), model: "candidate" } };
     const config = {
-      timing: TIMING,
       tripwires: undefined,
       pools: [],
       chain: { ...chain.addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined },

@@ -58,6 +58,19 @@ export class VirtualClock implements Clock {
     });
   }
 
+  /** When the next timer fires; Infinity where there is none. */
+  protected findNext(): number {
+    while (this.#timers.at(-1)?.action === null) this.#timers.pop();
+
+    return this.#timers.at(-1)?.at ?? Infinity;
+  }
+
+  /** Leaps to a time that is not after the next timer, and fires the timers of that moment together. */
+  protected leapTo(time: number): void {
+    this.#now = time;
+    while (this.findNext() <= time) this.#timers.pop()!.action!();
+  }
+
   /** Fires every timer before a time. Meanwhile `setTimeout`, with which the node gathers its reads, runs on this clock. */
   async runUntil(time: number): Promise<void> {
     const real = globalThis.setTimeout;

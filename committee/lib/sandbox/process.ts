@@ -68,10 +68,6 @@ export class SandboxProcess {
     return this.#hasEnded;
   }
 
-  get isWorking(): boolean {
-    return this.#tasks.size > 0;
-  }
-
   /** Rejects with TASK_DIED if the process ends meanwhile, whichever task has caused that. */
   async run(name: string, input: unknown, services: Services, signal: AbortSignal): Promise<unknown> {
     signal.throwIfAborted();

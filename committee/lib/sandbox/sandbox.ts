@@ -25,10 +25,6 @@ export class Sandbox<Served extends Tasks> {
     this.#settings = settings;
   }
 
-  get isWorking(): boolean {
-    return this.#shared?.isWorking === true;
-  }
-
   /**
    * Tasks share one process. If it dies, each of them is tried again in a process of its own, one after the other. So
    * TASK_DIED means that this very task is at fault.

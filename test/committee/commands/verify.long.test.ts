@@ -25,7 +25,6 @@ import type { CommitteeChain } from "../../fixtures/committee/aCommittee.ts";
 import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
 import { activateModel, deployOracle } from "../../fixtures/deployOracle.ts";
 import type { OracleSuite } from "../../fixtures/deployOracle.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
 import type { RunningNode } from "../../../committee/node/node.ts";
 
 type Tamper = (method: string, params: readonly unknown[], answer: unknown) => unknown;
@@ -233,7 +232,7 @@ describe("A node whose scores are verified and explained", function () {
     await activateModel(registry, loaded.sha256, loaded.manifest.featureSchema, "file://README.md");
     const [first, ...others] = memberInputs;
     await committee.configure([{ ...first!, modelHash: loaded.sha256 }, ...others], 2, 2, 2);
-    const hub = createMemoryHub({ clock: systemClock });
+    const hub = createMemoryHub();
     const config = {
       model,
       page: { listen: "127.0.0.1:0" },

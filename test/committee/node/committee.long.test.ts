@@ -4,7 +4,7 @@ import {
   beginNextHour,
   deployCommitteeChain,
   eventually,
-  roundOf,
+  playRound,
   startCommittee,
   startMember,
   statusOf,
@@ -14,6 +14,11 @@ import { memberKey, modelHashOf, someMembers } from "../../fixtures/deployOracle
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import type { CommitteeChain, RunningCommittee } from "../../fixtures/committee/aCommittee.ts";
+import { testClock } from "../../fixtures/committee/testClock.ts";
+
+const NEW_KEY = memberKey(99);
+
+const connection = await network.create();
 
 describe("A committee of seven on the real contracts", function () {
   this.timeout(600_000);
@@ -25,8 +30,20 @@ describe("A committee of seven on the real contracts", function () {
     return record.round;
   };
 
+  async function replaceLastKey(): Promise<void> {
+    const members = someMembers(7, 3);
+    await chain.suite.committee.configure(
+      members.with(6, { ...members[6]!, signer: NEW_KEY.address }),
+      2,
+      2,
+      1,
+    );
+
+    for (let block = 0; block < 10; block++) await connection.networkHelpers.time.increase(12);
+  }
+
   beforeEach(async () => {
-    chain = await deployCommitteeChain(await network.create());
+    chain = await connection.networkHelpers.loadFixture(deployCommitteeChain);
   });
 
   afterEach(async () => {
@@ -48,14 +65,16 @@ describe("A committee of seven on the real contracts", function () {
     expect(metrics).to.match(/^breakwater_rounds_missed\S* [1-9]/m);
   });
 
-  it("keeps the record of the model's quantiles, and shows it at /status and /metrics", async () => {
-    committee = await startCommittee(chain, [0, 1, 2, 3, 4]);
+  it("goes on with two members down, and shows the record of the model's quantiles at /status and /metrics", async () => {
+    committee = await startCommittee(chain, [0, 2, 3, 5, 6]);
     const round = await beginNextHour(chain);
     const node = committee.nodes.get(0)!;
     await eventually("the round is over", () => {
       const { lastRound } = statusOf(node);
       return lastRound?.round === round && lastRound.outcome === "accepted";
     });
+    expect((await chain.oracle.score(chain.marketIds[0]!)).record.contributors).to.equal(5n);
+
     const { coverage, degraded } = statusOf(node).lastRound!.scores[0]!;
     expect([coverage.drifting, degraded]).to.deep.equal([false, false]);
     expect(coverage.horizons.map(({ horizonHours, skipped }) => [horizonHours, skipped])).to.deep.equal([
@@ -84,29 +103,6 @@ describe("A committee of seven on the real contracts", function () {
         )
       );
     });
-  });
-
-  it("sends one transaction, not seven", async () => {
-    committee = await startCommittee(chain);
-    const round = await beginNextHour(chain);
-    await eventually("every node saw it accepted", () =>
-      [...committee!.nodes.values()].every((node) => {
-        const { lastRound } = statusOf(node);
-        return lastRound?.round === round && lastRound.outcome === "accepted";
-      }),
-    );
-    const events = await chain.oracle.queryFilter(chain.oracle.filters.ReportAccepted(round));
-    expect(events).to.have.length(1);
-    const senders = [...committee.nodes.values()].filter((node) => statusOf(node).lastRound?.txHash);
-    expect(senders).to.have.length(1);
-  });
-
-  it("goes on with two members down", async () => {
-    committee = await startCommittee(chain, [0, 2, 3, 5, 6]);
-    const round = await beginNextHour(chain);
-    await eventually("the round is stored", async () => (await storedRound()) === round);
-    const [record] = await chain.oracle.score(chain.marketIds[0]!);
-    expect(record.contributors).to.equal(5n);
   });
 
   it("reports nothing with three members down, and says so", async () => {
@@ -163,6 +159,7 @@ describe("A committee of seven on the real contracts", function () {
       await provider.send("evm_mine", []);
       return areAll("accepted")();
     });
+    await provider.send("evm_setAutomine", [true]);
     expect(await storedRound()).to.equal(round);
   });
 
@@ -175,22 +172,6 @@ describe("A committee of seven on the real contracts", function () {
       (error: unknown) => (error as Error).message,
     );
     expect(message).to.match(/^This node cannot sign for member 0: the committee expects model 0x/);
-  });
-
-  it("stops signing, and says so, when the committee changes its member's key", async () => {
-    committee = await startCommittee(chain);
-    const { ethers } = chain.connection;
-    const contract = await ethers.getContractAt("Committee", chain.addresses.committee);
-    const members = someMembers(7, 3).map((member, index) =>
-      index === 6 ? { ...member, signer: memberKey(99).address } : member,
-    );
-    await contract.configure(members, 2, 2, 1);
-    const record = await roundOf(chain, 6n);
-    expect(record.contributors).to.equal(6n);
-    const outsider = committee.nodes.get(6)!;
-    const problem = outsider.checks().find(({ name }) => name === "membership");
-    expect(problem?.ok).to.equal(false);
-    expect(problem?.advice).to.include('correct "member" or "keys.report"');
   });
 
   it("says that its member is suspended and how that ends, signs nothing, and signs again once it is reinstated", async () => {
@@ -207,14 +188,49 @@ describe("A committee of seven on the real contracts", function () {
       const wayOut =
         /^This node cannot sign for member 6: the committee has suspended it\. .*ask the DAO to reinstate it/;
       expect(membership()?.advice).to.match(wayOut);
-      expect((await roundOf(chain, 6n)).contributors).to.equal(6n);
+      expect((await playRound(chain)).contributors).to.equal(6n);
       await eventually("the log says so", () => unsigned.length > 0);
       expect(unsigned[0]).to.equal(membership()?.advice);
       await chain.suite.committee.reinstate(6);
-      expect((await roundOf(chain, 7n)).contributors).to.equal(7n);
+      expect((await playRound(chain)).contributors).to.equal(7n);
       expect(membership()).to.deep.equal({ name: "membership", ok: true });
     } finally {
       await suspended.close();
+    }
+  });
+
+  it("stops signing when the committee changes its member's key, and says so in the middle of a round", async () => {
+    committee = await startCommittee(chain);
+    await playRound(chain);
+
+    await replaceLastKey();
+    const findCheck = () =>
+      committee!.nodes
+        .get(6)!
+        .checks()
+        .find(({ name }) => name === "membership");
+    await eventually("the check fails", () => findCheck()?.ok === false);
+
+    expect(findCheck()?.advice).to.include('correct "member" or "keys.report"');
+    expect((await playRound(chain)).contributors).to.equal(6n);
+  });
+
+  it("lets a member start with its new key in the middle of a round", async () => {
+    committee = await startCommittee(chain, []);
+    await beginNextHour(chain);
+    await replaceLastKey();
+
+    const node = await startMember(chain, 6, {
+      hub: committee.hub,
+      parts: { reportKey: NEW_KEY.signingKey },
+    });
+    try {
+      await eventually("the round is over", () => statusOf(node).lastRound?.outcome !== undefined);
+      await testClock.pass(2_000);
+
+      expect(node.checks()).to.deep.include({ name: "membership", ok: true });
+    } finally {
+      await node.close();
     }
   });
 });

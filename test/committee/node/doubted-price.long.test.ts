@@ -6,7 +6,6 @@ import { zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import type { KeeperState } from "../../../committee/jobs/deleverager/state.ts";
 import type { TripwiresState } from "../../../committee/jobs/tripwires/types.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
 import type { RunningNode } from "../../../committee/node/node.ts";
 import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { deployCommitteeChain, eventually, startMember } from "../../fixtures/committee/aCommittee.ts";
@@ -53,7 +52,7 @@ describe("A node's keeper, while the pool's price of ether is far below its refe
         deleverager: { address: kept.address, router: kept.router, keeper: "file://keeper.key" },
       };
       const parts = { keeperKey: KEEPER_KEY, store: openSqliteStore(join(folder, "node.sqlite")) };
-      running = await startMember(chain, 0, { hub: createMemoryHub({ clock: systemClock }), config, parts });
+      running = await startMember(chain, 0, { hub: createMemoryHub(), config, parts });
     };
 
     const readStatus = () => running!.status() as { deleverager: KeeperState; tripwires: TripwiresState };

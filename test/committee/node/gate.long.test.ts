@@ -1,6 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { AbiCoder, id, parseEther } from "ethers";
 import { network } from "hardhat";
@@ -15,6 +14,7 @@ import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { STATE } from "../../fixtures/deployGovernance.ts";
 import { memberKey } from "../../fixtures/deployOracle.ts";
+import { testClock } from "../../fixtures/committee/testClock.ts";
 import { aFundedDao, readPage, THIEF } from "../jobs/governance/aWatchedDao.ts";
 import type { FundedDao } from "../jobs/governance/aWatchedDao.ts";
 
@@ -146,7 +146,9 @@ describe("A member whose committee scores only proposals", function () {
     const endpoint = hardhatEndpoint(connection.provider);
     let lagMs = 0;
     const lag: Tamper = (method, params) =>
-      lagMs === 0 ? undefined : delay(lagMs).then(() => endpoint.send(method, params as never, NEVER));
+      lagMs === 0
+        ? undefined
+        : testClock.sleep(lagMs, NEVER).then(() => endpoint.send(method, params as never, NEVER));
 
     await Promise.all([node.close(), gate.nodes[3]!.close()]);
     const { tamper } = await pruneLogs();
@@ -159,6 +161,7 @@ describe("A member whose committee scores only proposals", function () {
     await gate.beginRound();
     await eventually("the class is fixed", async () => (await canceller.proposalRisk(grant.id)).isFinal);
     lagMs = 0;
+    await testClock.pass(1_000);
 
     const [{ contributors, degraded }] = await oracle.score(await canceller.proposalMarketId(grant.id));
     expect([contributors, degraded]).to.deep.equal([3n, false]);

@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { SigningKey, id, sha256, toUtf8Bytes } from "ethers";
 import { network } from "hardhat";
 import { parseConfig, redactConfig } from "../../../committee/config.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
 import type { RunningNode } from "../../../committee/node/node.ts";
 import { deployCommitteeChain, startMember } from "../../fixtures/committee/aCommittee.ts";
 import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
@@ -42,7 +41,7 @@ describe("What a member's node has shown since its release", function () {
       proposals: { oracle: ADDRESS, governors: [{ governor: ADDRESS, name: "DAO" }] },
     };
     const parts = { keeperKey: new SigningKey(id("keeper")) };
-    node = await startMember(chain, 0, { hub: createMemoryHub({ clock: systemClock }), config, parts });
+    node = await startMember(chain, 0, { hub: createMemoryHub(), config, parts });
   });
   after(() => node.close());
 

@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { parseEther, toBeHex } from "ethers";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { HOME_LANE } from "../../../committee/chain/nonces.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { toJson } from "../../../committee/lib/json.ts";
 import { RemoteKey } from "../../../committee/lib/keys/keys.ts";
@@ -14,6 +13,7 @@ import { deployKeptChain, nextHour } from "../../fixtures/committee/aKeptCommitt
 import type { KeptChain } from "../../fixtures/committee/aKeptCommittee.ts";
 import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { createMemoryHub } from "../../fixtures/committee/memoryHub.ts";
+import { testClock } from "../../fixtures/committee/testClock.ts";
 
 const SIGNER = lowerHex(toBeHex(0x51, 20));
 
@@ -47,7 +47,7 @@ describe("A member's vital signs", function () {
 
       world.skippedMs += 61_000;
       await chain.connection.networkHelpers.mine();
-      await systemClock.sleep(300, new AbortController().signal);
+      await testClock.pass(1_000);
       return false;
     });
 
@@ -93,16 +93,13 @@ describe("A member's vital signs", function () {
     };
 
     node = await startMember(chain, 0, {
-      hub: createMemoryHub({ clock: systemClock }),
-      config: {
-        ledger: { address: await chain.ledger.getAddress() },
-        timing: { pollMs: 20, roundTimeoutMs: 500 },
-      },
+      hub: createMemoryHub(),
+      config: { ledger: { address: await chain.ledger.getAddress() } },
       parts: {
         metrics,
         store: { ...store, sentAt },
         endpoints: [endpoint],
-        clock: { ...systemClock, now: () => systemClock.now() + world.skippedMs },
+        clock: { now: () => testClock.now() + world.skippedMs, sleep: testClock.sleep.bind(testClock) },
         hooksKey: new RemoteKey(SIGNER, { url: "http://signer", send }),
       },
     });

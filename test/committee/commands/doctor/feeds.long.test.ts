@@ -54,7 +54,7 @@ describe("The doctor of feeds", function () {
     const feeds = { panel: { BTC, ETH: chain.addresses.committee }, historyHours: 1_000 };
     let refusal = "It started.";
     try {
-      await startMember(chain, 0, { hub: createMemoryHub({ clock: systemClock }), config: { feeds } });
+      await startMember(chain, 0, { hub: createMemoryHub(), config: { feeds } });
     } catch (error) {
       refusal = (error as Error).message;
     }

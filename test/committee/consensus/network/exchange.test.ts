@@ -1,5 +1,4 @@
 import { expect } from "chai";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { Exchange } from "../../../../committee/consensus/network/exchange.ts";
 import type { SharedRound } from "../../../../committee/consensus/network/exchange.ts";
@@ -8,6 +7,7 @@ import type { Fault } from "../../../fixtures/committee/memoryHub.ts";
 import { decodeMessage, encodeMessage } from "../../../../committee/consensus/network/messages.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { DOMAIN, HEADER, MEMBERS, signedBy } from "../../../fixtures/committee/anObservation.ts";
+import { testClock } from "../../../fixtures/committee/testClock.ts";
 
 const VERIFY = { domain: DOMAIN, header: HEADER, members: MEMBERS, markets: 2 };
 
@@ -16,13 +16,13 @@ describe("An exchange of observations", () => {
   const exchanges: Exchange[] = [];
   const refused: string[] = [];
   let fault: (from: number, to: number, payload: string) => Fault = () => undefined;
-  let hub = createMemoryHub({ clock: systemClock });
+  let hub = createMemoryHub();
 
   const join = async (member: number, revealDelayMs = 150, graceMs = 50) => {
     const exchange = new Exchange({
       member,
       transport: hub.transport(member),
-      clock: systemClock,
+      clock: testClock,
       log: silentLogger,
       revealDelayMs,
       graceMs,
@@ -39,7 +39,7 @@ describe("An exchange of observations", () => {
   beforeEach(() => {
     fault = () => undefined;
     refused.length = 0;
-    hub = createMemoryHub({ clock: systemClock, fault: (...args) => fault(...args) });
+    hub = createMemoryHub({ fault: (...args) => fault(...args) });
   });
   afterEach(async () => {
     await Promise.all(exchanges.splice(0).map((exchange) => exchange.close()));

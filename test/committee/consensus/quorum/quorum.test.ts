@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import type { SharedRound } from "../../../../committee/consensus/network/exchange.ts";
 import type { AcceptedObservation } from "../../../../committee/consensus/network/round-book.ts";
 import { aggregate, weightedMedian } from "../../../../committee/consensus/quorum/aggregate.ts";
 import { collect, selectReport } from "../../../../committee/consensus/quorum/select.ts";
 import { HEADER, ROSTER, scoresOf, signedBy } from "../../../fixtures/committee/anObservation.ts";
+import { testClock } from "../../../fixtures/committee/testClock.ts";
+import { withTime } from "../../../fixtures/committee/aCommittee.ts";
 
 const votes = (...pairs: readonly (readonly [number, number])[]) =>
   pairs.map(([value, weight]) => ({ value, weight }));
@@ -154,14 +155,14 @@ describe("collect", () => {
     quorum: 5,
     graceMs: 60,
     patienceMs: 40,
-    clock: systemClock,
+    clock: testClock,
     onShort,
   });
   const never = new AbortController().signal;
 
   it("ends at once when everybody who may answer has", async () => {
     const { shared, add } = aRound([0, 1, 2, 3, 4]);
-    const done = collect(shared, { ...deps(), graceMs: 60_000 }, never);
+    const done = collect(shared, deps(), never);
     for (const member of [0, 1, 2, 3, 4]) add(member);
     await done;
     expect(shared.accepted.size).to.equal(5);
@@ -170,19 +171,19 @@ describe("collect", () => {
   it("waits for stragglers no longer than the grace", async () => {
     const { shared, add } = aRound([0, 1, 2, 3, 4, 5, 6]);
     for (const member of [0, 1, 2, 3, 4]) add(member);
-    await collect(shared, deps(), never);
+    await withTime(collect(shared, deps(), never));
     expect(shared.accepted.size, "the two that never came are not waited for").to.equal(5);
   });
 
   it("takes a straggler who comes within the grace", async () => {
     const { shared, add } = aRound([0, 1, 2, 3, 4, 5, 6]);
     for (const member of [0, 1, 2, 3, 4]) add(member);
-    setTimeout(() => {
-      add(5);
-      add(6);
-    }, 10);
-    // Longer than a test may take: what ends it is that nobody is missing.
-    await collect(shared, { ...deps(), graceMs: 600_000 }, never);
+    const done = collect(shared, deps(), never);
+
+    await testClock.pass(50);
+    add(5);
+    add(6);
+    await done;
     expect(shared.accepted.size).to.equal(7);
   });
 
@@ -195,7 +196,7 @@ describe("collect", () => {
       deps((count) => short.push(count)),
       never,
     );
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await testClock.pass(100);
     expect(short).to.deep.equal([4]);
     add(4);
     await done;

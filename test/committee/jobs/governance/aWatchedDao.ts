@@ -2,8 +2,6 @@ import { Interface, getAddress, id, parseEther } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { Fields } from "../../../../committee/alerts/receivers.ts";
 import { parseConfig } from "../../../../committee/config.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
-import type { Clock } from "../../../../committee/lib/clock.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { createMetrics } from "../../../../committee/lib/metrics.ts";
 import type { RunningNode } from "../../../../committee/node/running-node.ts";
@@ -16,18 +14,13 @@ import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Action } from "../../../fixtures/deployGovernance.ts";
+import { testClock } from "../../../fixtures/committee/testClock.ts";
 import { aReceiver } from "../../alerts/aWebhook.ts";
 
 export const THIEF = getAddress(`0x${id("thief").slice(-40)}`);
 export const FRESH_BLOCKS = 20;
 
 const TOKEN = new Interface(["function transfer(address to, uint256 amount)"]);
-
-/** Twenty times as fast as the real one, so that a failing check is told within a second or two. */
-export const hurriedClock: Clock = {
-  now: () => 20 * systemClock.now(),
-  sleep: (ms, signal) => systemClock.sleep(ms / 20, signal),
-};
 
 /** An existing DAO whose timelock holds 100,000 of its tokens, and whose voting power is not new. */
 export async function aFundedDao(connection: NetworkConnection, kind: DaoKind) {
@@ -47,6 +40,11 @@ export async function aFundedDao(connection: NetworkConnection, kind: DaoKind) {
     proposeGrant: () => dao.propose(pay(100), "# A grant\nTransfer 100 VOTE to the grantee."),
   };
 }
+
+export const KIND = { version: "5", clock: "seconds" } as const;
+
+/** For `loadFixture`. */
+export const deployUsualDao = (connection: NetworkConnection) => aFundedDao(connection, KIND);
 
 export type FundedDao = Awaited<ReturnType<typeof aFundedDao>>;
 
@@ -90,13 +88,13 @@ export function startWatcher({ provider }: NetworkConnection, options: WatchOpti
     http: { listen: "127.0.0.1:0" },
     page: { listen: "127.0.0.1:0" },
     store,
-    timing: { pollMs: 200, rpcTimeoutMs: 120_000, stallMs: 86_400_000 },
+    timing: { pollMs: 200, stallMs: 86_400_000 },
     ...(webhook !== undefined && { alerts: { webhook } }),
     proposals: { governors: [{ governor, fromBlock, name: "Harbour" }], freshBlocks: FRESH_BLOCKS },
   };
 
   return startSeatlessNode(parseConfig(json, "node.json"), {
-    clock: hurriedClock,
+    clock: testClock,
     log: silentLogger,
     metrics: createMetrics("watcher"),
     endpoints: [hardhatEndpoint(provider, undefined, tamper)],

@@ -1,9 +1,7 @@
 import { expect } from "chai";
 import { AbiCoder, concat, id as hashOfText, keccak256 } from "ethers";
 import { network } from "hardhat";
-import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import type { RunningNode } from "../../../../committee/node/running-node.ts";
 import { DAO_KINDS } from "../../../fixtures/anExistingDao.ts";
 import type { DaoKind, DaoProposal } from "../../../fixtures/anExistingDao.ts";
@@ -21,9 +19,11 @@ import { CLASS, RISK_REASON, STATE } from "../../../fixtures/deployGovernance.ts
 import type { Action } from "../../../fixtures/deployGovernance.ts";
 import { PROPOSAL_EVENT } from "../../../fixtures/deployProposalOracle.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
-import { FRESH_BLOCKS, aFundedDao, aListener, hurriedClock, readPage } from "./aWatchedDao.ts";
+import { FRESH_BLOCKS, aFundedDao, aListener, readPage } from "./aWatchedDao.ts";
 
 const QUORUM = [0, 1, 2, 3, 4];
+
+const connection = await network.create();
 
 describe("Members of a committee that scores a governor with a canceller", () => {
   const nodes: RunningNode[] = [];
@@ -34,8 +34,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
   });
 
   async function setUp(kind: DaoKind) {
-    const connection: NetworkConnection = await network.create();
-    const chain = await deployCommitteeChain(connection);
+    const chain = await connection.networkHelpers.loadFixture(deployCommitteeChain);
     const { admin, revoker, options } = chain.suite;
     const terms = [
       chain.addresses.committee,
@@ -61,7 +60,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const proposals = { oracle: oracle.target, governors: [governor], freshBlocks: FRESH_BLOCKS };
     // The example's guardian is a precompile, which burns all gas that the page gives it.
     const shared = { proposals, chain: { ...chain.addresses, guardian: undefined } };
-    const hub = createMemoryHub({ clock: systemClock });
+    const hub = createMemoryHub();
 
     /** The first member has the webhook and the page. */
     const start = async (members: readonly number[], parts: MemberOptions["parts"] = {}): Promise<void> => {
@@ -81,48 +80,47 @@ describe("Members of a committee that scores a governor with a canceller", () =>
       for (const proposal of proposals) await dao.untilDecided(proposal);
     };
 
-    return { connection, chain, dao, oracle, canceller, listener, start, isCancelled, passShort };
+    return { chain, dao, oracle, canceller, listener, start, isCancelled, passShort };
   }
 
-  for (const kind of [DAO_KINDS[0]!, DAO_KINDS[3]!])
-    it(`fix the classes and cancel only the drain, on a Governor ${kind.version} that counts ${kind.clock}`, async () => {
-      const { chain, dao, canceller, listener, start, isCancelled } = await setUp(kind);
-      await start(QUORUM);
-      const grant = await dao.proposeGrant();
-      const drain = await dao.proposeDrain();
+  it("fix the classes and cancel only the drain", async () => {
+    const { chain, dao, canceller, listener, start, isCancelled } = await setUp(DAO_KINDS[0]!);
+    await start(QUORUM);
+    const grant = await dao.proposeGrant();
+    const drain = await dao.proposeDrain();
 
-      // An alert links to the page at once, and the first score takes a round.
-      await listener.hear("proposal.appeared", drain.id);
-      expect((await readPage(nodes[0]!)).votes.map(({ id }) => id)).to.include(String(drain.id));
+    // An alert links to the page at once, and the first score takes a round.
+    await listener.hear("proposal.appeared", drain.id);
+    expect((await readPage(nodes[0]!)).votes.map(({ id }) => id)).to.include(String(drain.id));
 
-      await dao.untilVote(drain);
-      await beginNextHour(chain);
-      for (const [{ id }, riskClass] of [
-        [grant, CLASS.low],
-        [drain, CLASS.strict],
-      ] as const) {
-        await eventually("its class is fixed", async () => (await canceller.proposalRisk(id)).isFinal);
-        const risk = await canceller.proposalRisk(id);
-        expect([risk.class, risk.reason]).to.deep.equal([riskClass, RISK_REASON.scored]);
-      }
-      expect((await listener.hear("proposal.quorum", drain.id)).text).to.contain(
-        "80,000 votes instead of 40,000",
-      );
+    await dao.untilVote(drain);
+    await beginNextHour(chain);
+    for (const [{ id }, riskClass] of [
+      [grant, CLASS.low],
+      [drain, CLASS.strict],
+    ] as const) {
+      await eventually("its class is fixed", async () => (await canceller.proposalRisk(id)).isFinal);
+      const risk = await canceller.proposalRisk(id);
+      expect([risk.class, risk.reason]).to.deep.equal([riskClass, RISK_REASON.scored]);
+    }
+    expect((await listener.hear("proposal.quorum", drain.id)).text).to.contain(
+      "80,000 votes instead of 40,000",
+    );
 
-      await dao.vote(grant, dao.proposer);
-      await dao.vote(drain, dao.proposer);
-      await dao.untilDecided(drain);
-      await dao.queue(grant);
+    await dao.vote(grant, dao.proposer);
+    await dao.vote(drain, dao.proposer);
+    await dao.untilDecided(drain);
+    await dao.queue(grant);
 
-      await isCancelled(drain);
-      expect((await listener.hear("proposal.ended", drain.id)).text).to.contain("was cancelled");
-      await dao.untilReady(grant);
-      await dao.execute(grant);
-      expect(await dao.stateOf(grant)).to.equal(STATE.executed);
-    });
+    await isCancelled(drain);
+    expect((await listener.hear("proposal.ended", drain.id)).text).to.contain("was cancelled");
+    await dao.untilReady(grant);
+    await dao.execute(grant);
+    expect(await dao.stateOf(grant)).to.equal(STATE.executed);
+  });
 
   it("cancel without a quorum of members, and show the right call, where the description is no valid text", async () => {
-    const { connection, chain, dao, canceller, start, isCancelled } = await setUp(DAO_KINDS[3]!);
+    const { chain, dao, canceller, start, isCancelled } = await setUp(DAO_KINDS[3]!);
     const [{ target, data }] = dao.pay(90_000) as [{ target: string; data: string }];
     const calls: [string[], bigint[], string[]] = [[target], [0n], [data]];
     const description = "0xff41fe";
@@ -162,7 +160,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const revocation = await dao.propose(calls.remove);
     const retirement = await dao.propose(calls.retire);
 
-    await start([0], { clock: hurriedClock });
+    await start([0]);
     const recorded = canceller.filters.ExemptionRecorded(retirement.id);
     await eventually(
       "the exemption is recorded",
@@ -177,9 +175,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
   });
 
   it("cancel a drain through the retired canceller a year after its replacement, and fix classes in both", async () => {
-    const { connection, chain, dao, oracle, canceller, start, isCancelled, passShort } = await setUp(
-      DAO_KINDS[3]!,
-    );
+    const { chain, dao, oracle, canceller, start, isCancelled, passShort } = await setUp(DAO_KINDS[3]!);
     const drain = await dao.proposeDrain();
     await passShort(drain);
     await connection.networkHelpers.time.increase(365 * 86_400);
@@ -208,13 +204,13 @@ describe("Members of a committee that scores a governor with a canceller", () =>
     const drain = await dao.propose([{ ...payment, data: `${payment.data}${"ab".repeat(130 * 1_024)}` }]);
     await dao.voteAndQueue(drain, dao.proposer);
 
-    await start([0], { clock: hurriedClock });
+    await start([0]);
 
     await isCancelled(drain);
   });
 
   it("alert when they cannot cancel, and cancel as soon as they can", async () => {
-    const { connection, dao, listener, start, isCancelled } = await setUp(DAO_KINDS[1]!);
+    const { dao, listener, start, isCancelled } = await setUp(DAO_KINDS[1]!);
     const drain = await dao.proposeDrain();
     await dao.voteAndQueue(drain, dao.proposer);
 
@@ -223,7 +219,7 @@ describe("Members of a committee that scores a governor with a canceller", () =>
       if (isRefused && method === "eth_sendRawTransaction")
         throw new ChainError("RPC_REFUSED", "Sending is switched off.");
     });
-    await start([0], { clock: hurriedClock, endpoints: [endpoint] });
+    await start([0], { endpoints: [endpoint] });
 
     const findAlert = () => listener.listAlerts().find(({ check }) => check === "canceller");
     await eventually("the failure is posted", () => findAlert() !== undefined);

@@ -25,13 +25,15 @@ import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { CLASS, RISK_REASON } from "../../../fixtures/deployGovernance.ts";
 import type { Proposal } from "../../../fixtures/deployGovernance.ts";
 
+const connection = await network.create();
+
 describe("A committee that scores governance proposals", function () {
   this.timeout(300_000);
   let world: GovernedChain;
   let committee: GovernedCommittee | null = null;
 
   beforeEach(async () => {
-    world = await deployGovernedChain(await network.create());
+    world = await connection.networkHelpers.loadFixture(deployGovernedChain);
   });
 
   afterEach(async () => {

@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { createProposalExchange } from "../../../../committee/jobs/governance/exchange.ts";
 import type { ProposalExchange } from "../../../../committee/jobs/governance/exchange.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { createChannels } from "../../../../committee/consensus/network/channels.ts";
@@ -19,6 +18,7 @@ import {
   scoresOf,
 } from "../../../fixtures/committee/anObservation.ts";
 import { memberKey } from "../../../fixtures/deployOracle.ts";
+import { testClock } from "../../../fixtures/committee/testClock.ts";
 
 const [P, Q] = [id("proposal p") as Hex, id("proposal q") as Hex];
 const GOVERNOR: Hex = `0x${"60".repeat(20)}`;
@@ -34,7 +34,7 @@ const signed = (member: number, marketId: Hex, given: Partial<Observation> = {},
 
 describe("The exchange about proposals", () => {
   const stop = new AbortController();
-  let hub = createMemoryHub({ clock: systemClock });
+  let hub = createMemoryHub();
   const open: Channels[] = [];
   const refused: string[] = [];
 
@@ -42,7 +42,7 @@ describe("The exchange about proposals", () => {
     const transport = hub.transport(member);
     const channels = createChannels({
       transport,
-      clock: systemClock,
+      clock: testClock,
       onRefused: (_, reason) => refused.push(reason),
     });
     const nothing = () => undefined;
@@ -51,7 +51,7 @@ describe("The exchange about proposals", () => {
     return createProposalExchange({
       member,
       channels,
-      clock: systemClock,
+      clock: testClock,
       log: silentLogger,
       revealDelayMs: 100,
       graceMs: 20,
@@ -70,7 +70,7 @@ describe("The exchange about proposals", () => {
   };
 
   beforeEach(() => {
-    hub = createMemoryHub({ clock: systemClock });
+    hub = createMemoryHub();
     refused.length = 0;
   });
   afterEach(async () => {

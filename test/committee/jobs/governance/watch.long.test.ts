@@ -2,9 +2,7 @@ import { expect } from "chai";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { network } from "hardhat";
-import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import type { RunningNode } from "../../../../committee/node/running-node.ts";
 import type { DaoProposal } from "../../../fixtures/anExistingDao.ts";
@@ -12,30 +10,31 @@ import { aReleasedGuardian } from "../../../fixtures/aReleasedGuardian.ts";
 import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { VOTE, percentOfVotes } from "../../../fixtures/deployGovernance.ts";
+import { testClock } from "../../../fixtures/committee/testClock.ts";
 import { aReceiver, closeAll } from "../../alerts/aWebhook.ts";
 import {
   FRESH_BLOCKS,
   THIEF,
-  aFundedDao,
   aListener,
   readPage,
   startWatcher,
   untilShown,
+  deployUsualDao,
 } from "./aWatchedDao.ts";
 import type { FundedDao, WatchOptions } from "./aWatchedDao.ts";
 
-const KIND = { version: "5", clock: "seconds" } as const;
+const NEVER = new AbortController().signal;
+
+const connection = await network.create();
 
 describe("A node without a seat that watches a governor", () => {
-  let connection: NetworkConnection;
   let dao: FundedDao;
   let listener: Awaited<ReturnType<typeof aListener>>;
   let folder: string;
   let node: RunningNode | undefined;
 
   beforeEach(async () => {
-    connection = await network.create();
-    dao = await aFundedDao(connection, KIND);
+    dao = await connection.networkHelpers.loadFixture(deployUsualDao);
     listener = await aListener();
     folder = mkdtempSync(join(tmpdir(), "breakwater-watch-"));
   });
@@ -277,7 +276,7 @@ describe("A node without a seat that watches a governor", () => {
       const { fromBlock, toBlock } = filter as Readonly<Record<string, string>>;
       if (Number(toBlock) - Number(fromBlock) >= 10)
         throw new ChainError("RPC_REFUSED", "The block range may be 10 at most.");
-      return Number(toBlock) < 19_990_000 ? sleep(200, []) : null;
+      return Number(toBlock) < 19_990_000 ? testClock.sleep(4_000, NEVER).then(() => []) : null;
     };
     await start({ tamper });
 

@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { parseEther, toQuantity } from "ethers";
 import { network } from "hardhat";
-import type { NetworkConnection } from "hardhat/types/network";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import type { RunningNode } from "../../../../committee/node/running-node.ts";
 import { STATUS, aScore } from "../../../fixtures/aScore.ts";
@@ -11,20 +10,18 @@ import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { deployCanceller, listGateCalls } from "../../../fixtures/deployCanceller.ts";
 import { percentOfVotes, withHash } from "../../../fixtures/deployGovernance.ts";
 import { closeAll } from "../../alerts/aWebhook.ts";
-import { aFundedDao, aListener, readPage, startWatcher, untilShown } from "./aWatchedDao.ts";
+import { aListener, readPage, startWatcher, untilShown, KIND, deployUsualDao } from "./aWatchedDao.ts";
 import type { FundedDao, WatchOptions } from "./aWatchedDao.ts";
 
-const KIND = { version: "5", clock: "seconds" } as const;
+const connection = await network.create();
 
 describe("A node without a seat that watches a governor with a canceller", () => {
-  let connection: NetworkConnection;
   let dao: FundedDao;
   let listener: Awaited<ReturnType<typeof aListener>>;
   let node: RunningNode | undefined;
 
   beforeEach(async () => {
-    connection = await network.create();
-    dao = await aFundedDao(connection, KIND);
+    dao = await connection.networkHelpers.loadFixture(deployUsualDao);
     listener = await aListener();
   });
 

@@ -19,6 +19,7 @@ describe("A committee with bonds and without a ledger", function () {
 
     try {
       for (let member = 0; member < 7; member++) await committee.start(member);
+
       await bonding.bonds.connect(bonding.owner).requestExit(memberKey(5));
       await nextHour(chain);
       await eventually("it is suspended", async () => (await suite.committee.memberAt(5)).suspended);

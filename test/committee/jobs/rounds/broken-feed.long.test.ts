@@ -4,7 +4,7 @@ import {
   beginNextHour,
   deployCommitteeChain,
   eventually,
-  roundOf,
+  playRound,
   startCommittee,
   statusOf,
 } from "../../../fixtures/committee/aCommittee.ts";
@@ -28,6 +28,8 @@ function abortCallsToFeed({ connection: { provider } }: CommitteeChain): Promise
   return Promise.resolve();
 }
 
+const connection = await network.create();
+
 describe("One round of seven nodes on the real contracts", () => {
   let committee: RunningCommittee;
   afterEach(() => committee.close());
@@ -38,7 +40,7 @@ describe("One round of seven nodes on the real contracts", () => {
     ["takes longer than the endpoint allows", abortCallsToFeed],
   ] satisfies [string, (chain: CommitteeChain) => Promise<unknown>][])
     it(`fails while a market's feed ${fault}, and goes on once the DAO has replaced that feed`, async () => {
-      const chain = await deployCommitteeChain(await network.create());
+      const chain = await connection.networkHelpers.loadFixture(deployCommitteeChain);
       const [first, second] = chain.feedAddresses as [string, string];
       const useFeeds = (...feeds: string[]) =>
         chain.oracle.configureMarkets(feeds.map((referenceFeed, i) => aMarket(i, { referenceFeed })));
@@ -56,6 +58,6 @@ describe("One round of seven nodes on the real contracts", () => {
 
       await useFeeds(first, second);
 
-      expect((await roundOf(chain, 7n)).contributors).to.equal(7n);
+      expect((await playRound(chain)).contributors).to.equal(7n);
     });
 });

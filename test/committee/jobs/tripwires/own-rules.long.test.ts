@@ -21,9 +21,11 @@ const OTHER_CHAIN = 1_337;
 const KEY = "Qz83secretKeyOfTheBridge";
 const GAS = { gasLimit: 3e6 };
 
+const other = await network.create({ override: { chainId: OTHER_CHAIN } });
+
 /** A bridged token on a second chain, which anybody can mint. */
 async function aBridge() {
-  const { ethers, provider, networkHelpers } = await network.create({ override: { chainId: OTHER_CHAIN } });
+  const { ethers, provider, networkHelpers } = other;
   const token = await ethers.deployContract("DemoToken", ["Bridged LINK", "LINK", 18]);
   const server = await serveRpc(provider, 0);
   await networkHelpers.mine(3);
@@ -38,8 +40,8 @@ async function aBridge() {
 describe("Nodes with a rule on a bridge on another chain", () => {
   const { nodes, logged, proposals, made, said, start, mine } = withWatchingNodes();
   let bridge: Awaited<ReturnType<typeof aBridge>>;
-  beforeEach(async () => (bridge = await aBridge()));
-  afterEach(() => bridge.server.close());
+  beforeEach(async () => (bridge = await other.networkHelpers.loadFixture(aBridge)));
+  after(() => bridge.server.close());
 
   const section = (keys: object = { view: "totalSupply()", changesFrom: 0 }, chainId = OTHER_CHAIN) => {
     const rule = {

@@ -1,4 +1,3 @@
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import { createLogger } from "../../../../committee/lib/logger.ts";
 import type { RunningNode } from "../../../../committee/node/node.ts";
 import { readOrder } from "../../../../committee/consensus/orders/order.ts";
@@ -50,7 +49,7 @@ export function withWatchingNodes(sections?: Parameters<typeof aWatchedPool>[1])
       };
       if (order !== undefined) proposals.push(readOrder("a message", order));
     };
-    made.hub = createMemoryHub({ clock: systemClock, fault: overhear });
+    made.hub = createMemoryHub({ fault: overhear });
     await made.world.connection.ethers.provider.send("evm_setAutomine", [false]);
   });
   afterEach(async () => {
@@ -82,7 +81,7 @@ export function withWatchingNodes(sections?: Parameters<typeof aWatchedPool>[1])
         endpoints: [hardhatEndpoint(made.world.connection.provider, undefined, tamper)],
       };
       // The example's pool is a placeholder, which the tripwires would rightly say they cannot watch.
-      const config = { pools: [], tripwires: tripwires ?? undefined, timing: { pollMs: 50 }, ...more };
+      const config = { pools: [], tripwires: tripwires ?? undefined, ...more };
       nodes.push(await startMember(made.chain, member, { hub: made.hub, config, parts }));
       const isReady = () =>
         logged.slice(since).some((line) => line.event === "tripwire.ready" && line.member === member);

@@ -130,7 +130,7 @@ describe("Nodes whose models carry the forecasters", function () {
     );
     await committee.configure(seats, 2, 2, 2);
     const home = { ...chain.addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined };
-    const hub = createMemoryHub({ clock: systemClock });
+    const hub = createMemoryHub();
     for (const member of [0, 1, 2, 3, 4]) {
       const config = {
         model: FOLDERS[member % 2],

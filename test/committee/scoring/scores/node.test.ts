@@ -3,7 +3,6 @@ import { zeroPadValue } from "ethers";
 import { network } from "hardhat";
 import { modelFolder } from "../../../../committee/scoring/shipped-models.ts";
 import { loadModel } from "../../../../committee/scoring/inference/model.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { ALL_COLLATERAL, MARKET_KIND, WRITE_OFFS } from "../../../../committee/chain/roster.ts";
 import type { RunningNode } from "../../../../committee/node/node.ts";
@@ -75,7 +74,7 @@ describe("Nodes with every kind of market, and a pool under water whose collater
       [wbtc.address]: { feed: pool, depthUsd: 1e6 },
     };
     const pools = [{ pool, protocol: "comet", assets }];
-    const hub = createMemoryHub({ clock: systemClock });
+    const hub = createMemoryHub();
     const home = { ...chain.addresses, chainId: 31_337, rpcUrls: ["http://hardhat"], guardian: undefined };
     const config = { pools, model: folder, chain: home, page: { listen: "127.0.0.1:0" } };
     nodes.push(await startMember(chain, 0, { hub, config, parts: { model } }));
