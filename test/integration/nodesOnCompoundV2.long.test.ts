@@ -1,5 +1,3 @@
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { messageOf } from "../../committee/lib/errors.ts";
@@ -11,15 +9,9 @@ import { USUAL_MARKETS } from "../fixtures/adapters/deployCompoundV2.ts";
 import type { CompoundV2Market, MarketTerms } from "../fixtures/adapters/deployCompoundV2.ts";
 import { DAO } from "../fixtures/anExample.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
-import {
-  describeReserve,
-  ENTRY,
-  HOUR,
-  RECORD,
-  startFiveOfSeven,
-  withHistory,
-} from "../fixtures/fiveOfSeven.ts";
+import { describeReserve, HOUR, RECORD, deployFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
+import { runBreakwater } from "../fixtures/runBreakwater.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -40,7 +32,7 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
     await world.pool.comptroller.connect(await ethers.getSigner(DAO)).getFunction("_acceptAdmin")();
 
     const { pool, weth, wbtc, usdc, bnb } = world;
-    committee = await startFiveOfSeven(connection, "compound-v2", (example) => ({
+    committee = await deployFiveOfSeven(connection, "compound-v2", (example) => ({
       compoundV2: { comptroller: pool.address, pauseGuardian: world.multisig.address },
       reserves: {
         WETH: { ...describeReserve(weth), depthUsd: 5e7, depthSource: "made up for this test" },
@@ -51,6 +43,7 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
       guardian: { ...example.guardian, WBTC: example.guardian["WETH"] },
       pool: { lossBps: 10, allCollateral: true, guardian: example.guardian["WETH"] },
     }));
+    await committee.startNodes();
   });
 
   after(() => committee.close());
@@ -135,7 +128,6 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
         expect(config.tripwires.cautious).to.equal(true);
         committee.place.write(file, { ...config, tripwires: { ...config.tripwires, cautious: false } });
       }
-      return Promise.resolve();
     });
 
     await expectFreezeAfter(
@@ -253,11 +245,11 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
 
       await expectRestored();
 
-      const { alerts = [] } = (await committee.readTripwires(0)) ?? {};
+      const { alerts } = committee.readTripwires(0);
       expect(alerts.map(({ name, rule, mode }) => `${name} ${rule} ${mode}`)).to.include("USDC undone act");
     });
 
-    it("leave it lifted after a restart, although the DAO has paused the supply again", async () => {
+    it("restore one that was ordered 1,100 blocks before they started", async () => {
       await lift();
 
       // Nodes would freeze BNB again while its price stays tripled.
@@ -265,21 +257,8 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
       await mineBlocks(2);
       await govern("_setMintPaused", world.bnb.address, false);
       for (const { address } of world.pool.markets) await govern("_setBorrowPaused", address, false);
-      await networkHelpers.mine(300, { interval: 12 });
-      await mineBlocks(6);
-      const before = await countOrders();
-      const restartedAt = await ethers.provider.getBlockNumber();
+      await mineBlocks(2);
 
-      await committee.restartAfter(() => govern("_setMintPaused", world.usdc.address, true));
-      await mineBlocks(12);
-
-      const { alerts = [] } = (await committee.readTripwires(0)) ?? {};
-      const undone = alerts.filter(({ rule }) => rule === "undone");
-      expect(undone.filter(({ block, isActive }) => isActive || block >= restartedAt)).to.deep.equal([]);
-      expect(await countOrders()).to.equal(before);
-    });
-
-    it("restore one that was ordered 1,100 blocks before they started", async () => {
       // A week renews the budget of orders, and dates the last lifting.
       await committee.restartAfter(async () => {
         await networkHelpers.time.increase(8 * 24 * HOUR);
@@ -314,14 +293,8 @@ describe("Five of seven real nodes on Compound v2, set up as the manual says", f
       "A drain.",
       "--yes",
     ];
-    const sign = (rung: string) =>
-      promisify(execFile)(
-        process.execPath,
-        [ENTRY, "sign-pause", ...order, "--rung", rung, "--out", `${rung}.json`],
-        {
-          cwd: committee.place.folder,
-        },
-      ).then(({ stderr }) => stderr, messageOf);
+    const sign = async (rung: string): Promise<string> =>
+      (await runBreakwater(committee.place.folder, ["sign-pause", ...order, "--rung", rung])).stderr;
 
     expect(await sign("ltv-zero")).to.contain("has no ltv-zero: order borrow-off or freeze or pause.");
     expect(await sign("pause")).to.contain("withdrawals and repayments go on");

@@ -12,7 +12,7 @@ import { DAO } from "../fixtures/anExample.ts";
 import type { ExampleFile } from "../fixtures/anExample.ts";
 import { FILE } from "../fixtures/aTrial.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
-import { describeReserve, HOUR, RECORD, startFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
+import { describeReserve, HOUR, RECORD, deployFiveOfSeven, withHistory } from "../fixtures/fiveOfSeven.ts";
 import type { FiveOfSeven } from "../fixtures/fiveOfSeven.ts";
 
 /** Of WETH in the example's parameters. */
@@ -82,7 +82,7 @@ for (const kind of VENUS_KINDS) {
       liftWbtc = await queueLifting(wbtc);
       await handOverToDao();
 
-      committee = await startFiveOfSeven(connection, "venus", ({ guardian }) => ({
+      committee = await deployFiveOfSeven(connection, "venus", ({ guardian }) => ({
         venus: { comptroller: pool.address },
         reserves: {
           WETH: { ...describeReserve(weth), ltvBps: 80_50, liquidationThresholdBps: 83_00 },
@@ -141,64 +141,78 @@ for (const kind of VENUS_KINDS) {
       );
     });
 
-    it("lower a collateral factor after a fall, and leave its liquidation threshold", async () => {
-      const { weth, read } = world;
-      const readRatios = async () =>
-        [...(await read<unknown[]>("markets", weth.address))]
-          .filter((word) => typeof word === "bigint")
-          .slice(0, 2);
-      const oracle = await ethers.getContractAt("RiskOracle", committee.contractOf("RiskOracle"));
-      const { markets } = committee.place.read(RECORD) as { markets: Record<string, { marketId: string }> };
-      const beginRound = async () =>
-        networkHelpers.time.increaseTo(HOUR * (Math.floor((await networkHelpers.time.latest()) / HOUR) + 1));
-
-      await committee.mine();
-      await beginRound();
-      await eventually(
-        "a calm score",
-        async () => (await oracle.score(markets["WETH"]!.marketId)).record.contributors === 5n,
-      );
-      await committee.mine();
-
-      // A calm score depends on how near the weekend is, and may reach the first band, which trims the factor to 80.33 %.
-      const { score, spread } = (await oracle.score(markets["WETH"]!.marketId)).record;
-      const calmFactor = toRatio(score + spread < FIRST_BAND_BPS ? 0.805 : 0.8033);
-      expect((await readRatios())[0]).to.be.within(calmFactor, toRatio(0.805));
-
-      await weth.setPrice(1_600);
-      await beginRound();
-      await eventually("a lower factor", async () => (await readRatios())[0]! < calmFactor);
-
-      expect((await readRatios())[1]).to.equal(toRatio(0.83));
-    });
-
-    it("freeze an asset two blocks after its price triples", async () => {
-      await triple(world.wbtc);
-
-      await expectFrozen(world.wbtc);
-      expect((await world.read<unknown[]>("markets", world.wbtc.address))[1]).to.equal(0n);
-    });
-
-    it("order a second freeze again when Compound's timelock lifts the first, with calls that are older than both", async () => {
-      const { wbtc, bnb } = world;
-      await triple(bnb);
-      await expectFrozen(wbtc, bnb);
-
-      await wbtc.setPrice(41_000);
-
-      await liftAndAwaitOrder(liftWbtc);
-
-      await expectFrozen(bnb);
-    });
-
     it("have adapters with just the permissions that they use, as check sees to", async () => {
       const { permit } = world;
+      const before = await networkHelpers.takeSnapshot();
       await permit(committee.contractOf("VenusCapAdapter"), [SET_FACTOR]);
       await permit(committee.contractOf("VenusCollateralAdapter"), [SET_FACTOR], "revokeCallPermission");
 
-      expect(await readRefusal(committee.place.check()))
+      const refusal = await readRefusal(committee.place.check());
+      await before.restore();
+
+      expect(refusal)
         .to.contain(`the cap adapter needs no permission to call ${SET_FACTOR}`)
         .and.contain(`the collateral adapter may not call ${SET_FACTOR}`);
     });
+
+    // The nodes are the same on both kinds of pool, and only the core pool also mints VAI.
+    if (kind === "core")
+      describe("while they run", () => {
+        before(() => committee.startNodes());
+
+        it("lower a collateral factor after a fall, and leave its liquidation threshold", async () => {
+          const { weth, read } = world;
+          const readRatios = async () =>
+            [...(await read<unknown[]>("markets", weth.address))]
+              .filter((word) => typeof word === "bigint")
+              .slice(0, 2);
+          const oracle = await ethers.getContractAt("RiskOracle", committee.contractOf("RiskOracle"));
+          const { markets } = committee.place.read(RECORD) as {
+            markets: Record<string, { marketId: string }>;
+          };
+          const beginRound = async () =>
+            networkHelpers.time.increaseTo(
+              HOUR * (Math.floor((await networkHelpers.time.latest()) / HOUR) + 1),
+            );
+
+          await committee.mine();
+          await beginRound();
+          await eventually(
+            "a calm score",
+            async () => (await oracle.score(markets["WETH"]!.marketId)).record.contributors === 5n,
+          );
+          await committee.mine();
+
+          // A calm score depends on how near the weekend is, and may reach the first band, which trims the factor to 80.33 %.
+          const { score, spread } = (await oracle.score(markets["WETH"]!.marketId)).record;
+          const calmFactor = toRatio(score + spread < FIRST_BAND_BPS ? 0.805 : 0.8033);
+          expect((await readRatios())[0]).to.be.within(calmFactor, toRatio(0.805));
+
+          await weth.setPrice(1_600);
+          await beginRound();
+          await eventually("a lower factor", async () => (await readRatios())[0]! < calmFactor);
+
+          expect((await readRatios())[1]).to.equal(toRatio(0.83));
+        });
+
+        it("freeze an asset two blocks after its price triples", async () => {
+          await triple(world.wbtc);
+
+          await expectFrozen(world.wbtc);
+          expect((await world.read<unknown[]>("markets", world.wbtc.address))[1]).to.equal(0n);
+        });
+
+        it("order a second freeze again when Compound's timelock lifts the first, with calls that are older than both", async () => {
+          const { wbtc, bnb } = world;
+          await triple(bnb);
+          await expectFrozen(wbtc, bnb);
+
+          await wbtc.setPrice(41_000);
+
+          await liftAndAwaitOrder(liftWbtc);
+
+          await expectFrozen(bnb);
+        });
+      });
   });
 }

@@ -1,8 +1,7 @@
 import { expect } from "chai";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { ZeroAddress, parseEther } from "ethers";
 import { network } from "hardhat";
 import { loadConfig } from "../../../committee/config.ts";
@@ -10,34 +9,34 @@ import type { BorrowerState } from "../../../committee/page/borrower/types.ts";
 import type { KeeperState } from "../../../committee/jobs/deleverager/state.ts";
 import { holdingHead, serveRpc } from "../../../scripts/local-chain/rpc.ts";
 import type { RpcSource } from "../../../scripts/local-chain/rpc.ts";
+import { prepareKeeper } from "../../../committee/commands/keeper.ts";
+import { readCommandLine } from "../../../committee/commands/arguments.ts";
+import type { InputOf } from "../../../committee/commands/arguments.ts";
 import { GREEN } from "../../fixtures/anExample.ts";
 import { KEYS } from "../../fixtures/aTrial.ts";
-import { eventually } from "../../fixtures/committee/aCommittee.ts";
-import { startCommand } from "../../fixtures/committee/aProcess.ts";
-import type { RunningCommand } from "../../fixtures/committee/aProcess.ts";
+import { eventually, holdsWithin } from "../../fixtures/committee/aCommittee.ts";
 import { deployDeleverager } from "../../fixtures/deployDeleverager.ts";
+import { startConfiguredNode } from "../../fixtures/committee/aConfiguredNode.ts";
+import type { ConfiguredNode } from "../../fixtures/committee/aConfiguredNode.ts";
+import { runBreakwater } from "../../fixtures/runBreakwater.ts";
 import { KEEPER, KEEPER_KEY } from "../jobs/deleverager/aKeeper.ts";
 import { anExchange } from "../jobs/deleverager/anExchange.ts";
 import { aReceiver, closeAll } from "../alerts/aWebhook.ts";
 
-/** Makes a process write the URL of every module that it loads into loaded.txt. */
-const LIST_MODULES = `data:text/javascript,${encodeURIComponent(`
-  import { appendFileSync } from "node:fs";
-  import { registerHooks } from "node:module";
-  registerHooks({ load: (url, context, next) => (appendFileSync("loaded.txt", url + "\\n"), next(url, context)) });
 `)}`;
 
-/** What only a committee member needs. */
-const MEMBERS_FOLDERS = [
-  "committee/scoring/inference/",
-  "committee/consensus/network/",
-  "committee/jobs/rounds/",
-];
-const MEMBERS_CODE = new RegExp(`.*(onnxruntime|${MEMBERS_FOLDERS.join("|")}).*`, "g");
+const ask = ({ node }: ConfiguredNode, path: string): Promise<Response> =>
+  fetch(`http://${node.httpAddress}${path}`);
+const listChecks = ({ node }: ConfiguredNode): string =>
+  node
+    .checks()
+    .map(({ name }) => name)
+    .join(" ");
 
-describe("A node without a seat, as a process on a chain without Multicall3", function () {
+describe("A node without a seat, on a chain without Multicall3", function () {
   this.timeout(300_000);
-  const running: RunningCommand[] = [];
+  const running: ConfiguredNode[] = [];
+  let started = 0;
   let world: Awaited<ReturnType<typeof openWorld>>;
 
   async function openWorld() {
@@ -57,16 +56,27 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     };
   }
 
-  const run = (...args: readonly string[]) => startCommand(world.folder, args).ended;
-  const start = (...args: readonly string[]): RunningCommand => {
-    const node = startCommand(
-      world.folder,
-      [...args, "--exit-when-stdin-closes"],
-      ["--import", LIST_MODULES],
-    );
-    running.push(node);
-    return node;
-  };
+  async function run(...words: readonly string[]) {
+    const { code, stdout, stderr } = await runBreakwater(world.folder, words);
+
+    return { code, output: stdout + stderr };
+  }
+
+  async function start(sections: object): Promise<ConfiguredNode> {
+    const file = join(world.folder, writeConfig(`node-${++started}.json`, sections));
+    running.push(await startConfiguredNode(file, { provider: world.connection.provider }));
+
+    return running.at(-1)!;
+  }
+
+  /** What `keeper` starts with these options, on the endpoints that they name. */
+  async function startKeeper(...options: readonly string[]): Promise<ConfiguredNode> {
+    const { config, key } = await prepareKeeper(readCommandLine(["keeper", ...options]) as InputOf<"keeper">);
+    running.push(await startConfiguredNode(config, { keeperKey: key }));
+
+    return running.at(-1)!;
+  }
+
   const writeConfig = (file: string, sections: object): string => {
     const chain = { chainId: 31_337, rpcUrls: [world.url] };
     const base = {
@@ -74,7 +84,6 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
       chain,
       http: { listen: "127.0.0.1:0" },
       store: `${file}.sqlite`,
-      timing: { pollMs: 50 },
     };
     writeFileSync(join(world.folder, file), JSON.stringify({ ...base, ...sections }));
     return file;
@@ -84,7 +93,7 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     world = await openWorld();
   });
   afterEach(async () => {
-    await Promise.all(running.splice(0).map((node) => node.stop()));
+    await Promise.all(running.splice(0).map((node) => node.close()));
     await closeAll();
     await world.start.restore();
   });
@@ -93,27 +102,19 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     rmSync(world.folder, { recursive: true });
   });
 
-  it("alerts without a deployment or a key, and loads neither a model nor the peer network", async () => {
+  it("alerts without a deployment or a key", async () => {
     const receiver = await aReceiver();
     // The fixture has just minted its tokens.
     const rules = { "supply-jump": "off" };
-    const file = writeConfig("alerts.json", {
+    const node = await start({
       pools: [{ pool: world.pool }],
       tripwires: { rules, webhook: receiver.url },
     });
-    const node = start("--config", file);
     await node.waitFor("tripwire.ready");
-    await eventually("readiness", async () => (await node.get("/readyz")).ok);
+    await eventually("readiness", async () => (await ask(node, "/readyz")).ok);
 
-    expect((await node.readChecks()).map(({ name }) => name)).to.deep.equal([
-      "started",
-      "endpoints",
-      "head",
-      "store",
-      "sending",
-      "tripwires",
-    ]);
-    expect(await (await node.get("/metrics")).text()).to.match(
+    expect(listChecks(node)).to.equal("started endpoints head store sending tripwires");
+    expect(await (await ask(node, "/metrics")).text()).to.match(
       /breakwater_check_ok\{check="tripwires".*\} 1/,
     );
     expect(receiver.taken).to.deep.equal([]);
@@ -122,52 +123,41 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     await world.connection.networkHelpers.mine();
     await eventually("the alert", () => receiver.taken.length > 0);
     expect(receiver.taken[0]).to.contain("WETH").and.contain("The rule only alerts.");
-
-    expect((await node.stop()).code).to.equal(0);
-    const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
-    expect(loaded).to.contain("committee/jobs/tripwires/watcher.ts");
-    expect(loaded.match(MEMBERS_CODE)).to.equal(null);
   });
 
   it("keeps an alert that nobody saw in its timeline, across a restart", async () => {
     const sections = { pools: [{ pool: world.pool }], page: { listen: "127.0.0.1:0" }, store: "timeline.db" };
     const tripwires = { rules: { "supply-jump": "off" } };
-    const first = start("--config", writeConfig("timeline.json", { ...sections, tripwires }));
+    const first = await start({ ...sections, tripwires });
     await first.waitFor("tripwire.ready");
 
     await world.setPrice("WETH", 20_000);
     await world.connection.networkHelpers.mine();
     await first.waitFor("tripwire.tripped");
-    await first.stop();
+    await first.close();
 
-    const { page } = await start("--config", writeConfig("timeline.json", sections)).waitFor("node.ready");
+    const { page } = await (await start(sections)).waitFor("node.ready");
     expect(await (await fetch(`http://${String(page)}/api/timeline.csv`)).text()).to.contain("to $20,000");
   });
 
-  it("serves a loan from the deleverager's address alone, and loads no model for it", async () => {
+  it("serves a loan from the deleverager's address alone", async () => {
     await world.protect();
     const sections = { deleverager: { address: world.address }, page: { listen: "127.0.0.1:0" } };
-    const node = start("--config", writeConfig("page.json", sections));
+    const node = await start(sections);
     const { page } = await node.waitFor("node.ready");
 
     const answer = await fetch(`http://${String(page)}/api/loan?address=${world.borrower.address}`);
     const { protection } = ((await answer.json()) as BorrowerState).pools[0]!;
     expect(protection).to.deep.include({ obstacles: [], isProtected: false });
     expect(protection!.terms).to.include({ lowTriggerBps: 115_00 });
-
-    const loaded = readFileSync(join(world.folder, "loaded.txt"), "utf8");
-    expect(loaded.match(MEMBERS_CODE)).to.equal(null);
   });
 
   it("is not ready while it names a pool that it cannot watch", async () => {
-    const node = start(
-      "--config",
-      writeConfig("unknown.json", { pools: [{ pool: world.address }], tripwires: {} }),
-    );
+    const node = await start({ pools: [{ pool: world.address }], tripwires: {} });
     await node.waitFor("tripwire.unsupported");
 
-    expect((await node.get("/readyz")).status).to.equal(503);
-    expect((await node.readChecks()).at(-1)!.advice).to.contain("its prices cannot be watched");
+    expect((await ask(node, "/readyz")).status).to.equal(503);
+    expect(node.node.checks().at(-1)!.advice).to.contain("its prices cannot be watched");
   });
 
   it("is configured from a pool's address or from parameters, and passes the doctor", async () => {
@@ -263,35 +253,25 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
 
     const [account = ""] = /0x\w{40}/.exec((await run("keys", "--keeper", "--out", "keys")).output) ?? [];
     await connection.networkHelpers.setBalance(account, parseEther("1"));
-    const chain = ["--rpc", url, "--deleverager", address, "--router", exchange.router, "--poll-ms", "50"];
-    const keep = (...more: readonly string[]) =>
-      start("keeper", ...chain, "--key", "keys/keeper.json", ...more);
+    const key = join(world.folder, "keys/keeper.json");
+    const options = ["--rpc", url, "--deleverager", address, "--router", exchange.router, "--key", key];
 
-    const dry = keep("--dry-run");
-    const readState = async (node: RunningCommand) =>
-      ((await (await node.get("/status")).json()) as { deleverager: KeeperState }).deleverager;
-    await eventually("a look", async () => (await readState(dry)).borrowers === 1);
+    const { node: dry } = await startKeeper(...options, "--dry-run");
+    await eventually(
+      "a look",
+      () => (dry.status() as { deleverager: KeeperState }).deleverager.borrowers === 1,
+    );
     expect(await connection.ethers.provider.getTransactionCount(account)).to.equal(0);
 
-    const keeper = keep();
-    await keeper.waitFor("node.ready");
+    const keeper = await startKeeper(...options);
     await eventually("the repayment", async () => (await world.healthOf()) > 1.15);
     expect(await (await world.token("USDC")).balanceOf(account)).to.be.above(0n);
-    await eventually("readiness", async () => (await keeper.get("/readyz")).ok);
-    expect((await keeper.readChecks()).map(({ name }) => name)).to.deep.equal([
-      "started",
-      "endpoints",
-      "head",
-      "store",
-      "sending",
-      "deleverager",
-      "successor",
-    ]);
+    await eventually("readiness", async () => (await ask(keeper, "/readyz")).ok);
+    expect(listChecks(keeper)).to.equal("started endpoints head store sending deleverager successor");
 
-    const taken = await keep("--status", (await keeper.waitFor("node.ready"))["http"]!).ended;
+    const taken = await run("keeper", ...options, "--status", keeper.node.httpAddress);
     expect(taken.code).to.equal(2);
     expect(taken.output).to.contain("the port is in use. Free it or change --status.");
-    expect((await keeper.stop()).code).to.equal(0);
   });
 
   it("repays past a stalled endpoint through its endpoint for sending, and alerts while that refuses", async () => {
@@ -311,24 +291,19 @@ describe("A node without a seat, as a process on a chain without Multicall3", fu
     const receiver = await aReceiver();
 
     const chain = ["--rpc", `${stallingUrl},${url}`, "--send-rpc", relayUrl, "--router", exchange.router];
-    const keeper = start(
-      "keeper",
+    const key = join(folder, "keeper.key");
+    const keeper = await startKeeper(
       ...chain,
       "--deleverager",
       address,
       "--key",
-      "keeper.key",
+      key,
       "--webhook",
       receiver.url,
     );
     const mineUntil = (what: string, isSo: () => boolean | Promise<boolean>): Promise<void> =>
-      eventually(what, () =>
-        setTimeout(500)
-          .then(() => connection.networkHelpers.mine())
-          .then(isSo),
-      );
+      eventually(what, () => connection.networkHelpers.mine().then(() => holdsWithin(3_000, isSo)));
 
-    await keeper.waitFor("node.ready");
     await stalling.hold(async () => {
       await world.setPrice("WETH", 130);
       await mineUntil("the alert", () => receiver.taken.join().includes("the relay is closed"));

@@ -5,8 +5,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { beginNextHour } from "../../fixtures/committee/aCommittee.ts";
 import { startCommand } from "../../fixtures/committee/aProcess.ts";
 import type { RunningCommand } from "../../fixtures/committee/aProcess.ts";
-import { RUN, aLoneMember } from "./aLoneMember.ts";
-import type { LoneMember } from "./aLoneMember.ts";
+import { RUN, openMemberFolders } from "./memberFolders.ts";
+import type { MemberFolders } from "./memberFolders.ts";
 
 /** Compiled code would otherwise come and go in the heap. */
 const STEADY_HEAP = ["--expose-gc", "--no-opt", "--no-maglev", "--no-sparkplug", "--no-flush-bytecode"];
@@ -29,7 +29,7 @@ function installNode(major: number, folder: string): string {
 
 describe("A member that runs for long", function () {
   this.timeout(900_000);
-  let member: LoneMember;
+  let member: MemberFolders;
   let running: RunningCommand;
 
   async function countRequests(): Promise<number> {
@@ -57,7 +57,7 @@ describe("A member that runs for long", function () {
   }
 
   beforeEach(async () => {
-    member = await aLoneMember();
+    member = await openMemberFolders(1);
   });
 
   afterEach(async () => {
@@ -67,8 +67,8 @@ describe("A member that runs for long", function () {
 
   for (const major of [22, 24])
     it(`keeps no memory for its requests on Node ${major}`, async () => {
-      const node = installNode(major, member.folder);
-      running = startCommand(member.folder, RUN, [...STEADY_HEAP, "--import", PROBE], { node });
+      const node = installNode(major, member.folders[0]!);
+      running = startCommand(member.folders[0]!, RUN, [...STEADY_HEAP, "--import", PROBE], { node });
 
       const warm = await soak(2);
       const soaked = await soak(4);

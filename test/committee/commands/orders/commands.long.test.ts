@@ -1,5 +1,4 @@
 import { expect } from "chai";
-import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,28 +12,11 @@ import { gasKey } from "../../../fixtures/committee/aCommittee.ts";
 import { A_REASON, orderDeskOn } from "../../../fixtures/committee/anOrderDesk.ts";
 import { QUORUM } from "../../../fixtures/deployEmergency.ts";
 import { RUNG } from "../../../fixtures/deployHooks.ts";
+import { runBreakwater } from "../../../fixtures/runBreakwater.ts";
 
-const MAIN = new URL("../../../../committee/main.ts", import.meta.url).pathname;
 const PASSWORD = "a password for tests";
 
-interface Ended {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
-
-/** A command as an operator types it, with what is typed into it. */
-const run = (args: readonly string[], input = ""): Promise<Ended> =>
-  new Promise((resolve) => {
-    const child = spawn(process.execPath, [MAIN, ...args], { stdio: "pipe" });
-    let [stdout, stderr] = ["", ""];
-    child.stdout.on("data", (data: Buffer) => (stdout += data.toString()));
-    child.stderr.on("data", (data: Buffer) => (stderr += data.toString()));
-    child.once("close", (code) => {
-      resolve({ code, stdout, stderr });
-    });
-    child.stdin.end(input);
-  });
+const run = (words: readonly string[], stdin = "") => runBreakwater(process.cwd(), words, { stdin });
 
 describe("sign-pause and send-pause, as operators run them", function () {
   this.timeout(360_000);

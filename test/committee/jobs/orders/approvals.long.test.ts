@@ -1,10 +1,7 @@
 import { expect } from "chai";
-import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
-import { once } from "node:events";
 import { idOfOrder } from "../../../../committee/consensus/orders/approvals.ts";
 import type { OrderList } from "../../../../committee/consensus/orders/approvals.ts";
 import type { OrderDeps } from "../../../../committee/consensus/orders/guardian.ts";
@@ -26,10 +23,11 @@ import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { RUNG } from "../../../fixtures/deployHooks.ts";
 import { memberKey } from "../../../fixtures/deployOracle.ts";
+import { testClock } from "../../../fixtures/committee/testClock.ts";
+import { runBreakwater } from "../../../fixtures/runBreakwater.ts";
 import { NEVER } from "../tripwires/aWatchedPool.ts";
 import { FIVE, withWatchingNodes } from "../tripwires/watchingNodes.ts";
 
-const MAIN = new URL("../../../../committee/main.ts", import.meta.url).pathname;
 const REASON = "The bridge mints without backing.";
 
 describe("An emergency order that operators approve", function () {
@@ -76,15 +74,10 @@ describe("An emergency order that operators approve", function () {
     writeFileSync(join(folder, `report-${member}.txt`), memberKey(member).privateKey, { mode: 0o600 });
     writeFileSync(file, JSON.stringify(rawConfig({ member, chain, keys, http, transport, ...alone })));
 
-    const child = spawn(process.execPath, [MAIN, ...args, "--config", file]);
-    child.stdin.end(input);
-    const [stdout, stderr] = await Promise.all([
-      text(child.stdout),
-      text(child.stderr),
-      once(child, "close"),
-    ]);
+    const running = runBreakwater(folder, [...args, "--config", file], { stdin: input });
+    const { code, stdout, stderr } = await testClock.alongside(running);
 
-    return { code: child.exitCode, output: stdout + stderr };
+    return { code, output: stdout + stderr };
   }
 
   function orderDeps(tamper?: Tamper): OrderDeps {

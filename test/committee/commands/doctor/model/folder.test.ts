@@ -11,6 +11,7 @@ import { loadModel } from "../../../../../committee/scoring/inference/model.ts";
 import { probabilityAt, toScoreBps } from "../../../../../committee/scoring/inference/score.ts";
 import { readModels, trainingNote } from "../../../../../scripts/local-chain/members.ts";
 import { startCommand } from "../../../../fixtures/committee/aProcess.ts";
+import { runBreakwater } from "../../../../fixtures/runBreakwater.ts";
 import { editManifest } from "../../../scoring/inference/fixtures.ts";
 import { SCIKIT_LEARN_FILE, aFile, aNode, aValue, examine, useFolder } from "./fixtures.ts";
 
@@ -149,7 +150,7 @@ describe("The folder of a developer's own model", function () {
     expect(first.code, first.output).to.equal(0);
     expect(first.output).to.include("skip  native build").and.include("ok    folder: wrote mine.");
 
-    const second = await startCommand(pathOf("."), args).ended;
-    expect(second.code, second.output).to.equal(2);
+    const second = await runBreakwater(pathOf("."), args);
+    expect(second.code, second.stderr).to.equal(2);
   });
 });
