@@ -69,77 +69,84 @@ for (const protocol of PROTOCOLS) {
       expectNearly((await loansNow())![0]!.health, 0.9995, 0.0005);
     });
 
-    it("finds no loan of a stranger, and reads only twenty addresses at a time", async () => {
+    it("finds no loan of a stranger", async () => {
       expect(await loansNow(addressOf("stranger"))).to.deep.equal([]);
-      const asked = await Promise.allSettled(
-        Array.from({ length: 22 }, (_, i) => ask(addressOf(`stranger ${i}`))),
-      );
-      expect(asked.filter(({ status }) => status === "rejected")).to.have.length(3);
-      expect(await ask(addressOf("stranger"))).to.not.equal(null);
-      expect(await ask("alice.eth").catch(String)).to.include("Name an address");
     });
 
-    it("reads an address once a block, and gives its last answer while it waits for its turn", async () => {
-      await market.setPrice(200);
-      await loansNow();
-      const first = await ask(borrower);
-
-      now += 1_000;
-      expect(await ask(borrower), "the same block").to.equal(first);
-
-      await market.setPrice(190);
-      now += 1_000;
-      const second = await ask(borrower);
-      expect(second!.block).to.be.above(first!.block!);
-      expectNearly(second!.pools[0]!.loans![0]!.health, 0.95 * first!.pools[0]!.loans![0]!.health!, 0.001);
-
-      await market.setPrice(200);
-      now += 1_000;
-      await Promise.all(Array.from({ length: 20 }, (_, i) => ask(addressOf(`neighbour ${i}`))));
-      expect(await ask(borrower), "the readings are used up").to.equal(second);
-
-      alerts = [{ rule: "price-gap", isActive: true }];
-      expect(await ask(borrower), "a new alert").to.include({ block: second!.block, isSuperseded: true });
-      alerts = [];
-
-      await market.connection.networkHelpers.mine(3, { interval: 12 });
-      now += 600;
-      expect(await ask(borrower), "three more blocks").to.include({
-        block: second!.block,
-        isSuperseded: true,
+    // No protocol has a part in these.
+    if (protocol === "aave") {
+      it("reads only twenty addresses at a time", async () => {
+        await loansNow(addressOf("stranger"));
+        const asked = await Promise.allSettled(
+          Array.from({ length: 22 }, (_, i) => ask(addressOf(`stranger ${i}`))),
+        );
+        expect(asked.filter(({ status }) => status === "rejected")).to.have.length(3);
+        expect(await ask(addressOf("stranger"))).to.not.equal(null);
+        expect(await ask("alice.eth").catch(String)).to.include("Name an address");
       });
-      now += 1_000;
-      expect((await ask(borrower))!.block).to.be.above(second!.block!);
-    });
 
-    it("gives the health at the reference price while a tripwire is active, in the same block", async () => {
-      const [calm] = (await loansNow())!;
-      const { time } = (await ask(borrower))!;
-      const prices = { poolUsd: 200, referenceUsd: 140, at: time };
-      const alert = {
-        pool: lowerHex(market.pool),
-        asset: lowerHex(market.held.token),
-        rule: "price-gap",
-        prices,
-      };
+      it("reads an address once a block, and gives its last answer while it waits for its turn", async () => {
+        await market.setPrice(200);
+        await loansNow();
+        const first = await ask(borrower);
 
-      alerts = [{ ...alert, isActive: true }];
-      now += 1_000;
-      const [alarmed] = (await ask(borrower))!.pools[0]!.loans!;
-      expect(alarmed!.health).to.equal(calm!.health);
-      expectNearly(alarmed!.alarm!.atReference!.health, 0.7 * calm!.health!, 0.001);
+        now += 1_000;
+        expect(await ask(borrower), "the same block").to.equal(first);
 
-      alerts = [{ ...alert, isActive: false }];
-      expect((await loansNow())![0]).to.not.have.property("alarm");
-    });
+        await market.setPrice(190);
+        now += 1_000;
+        const second = await ask(borrower);
+        expect(second!.block).to.be.above(first!.block!);
+        expectNearly(second!.pools[0]!.loans![0]!.health, 0.95 * first!.pools[0]!.loans![0]!.health!, 0.001);
 
-    it("says that the tripwires have not checked the pool yet", async () => {
-      uncheckedPools = [lowerHex(market.pool)];
-      expect((await loansNow())![0]!.doubts.join()).to.contain("have not checked the pool's prices");
+        await market.setPrice(200);
+        now += 1_000;
+        await Promise.all(Array.from({ length: 20 }, (_, i) => ask(addressOf(`neighbour ${i}`))));
+        expect(await ask(borrower), "the readings are used up").to.equal(second);
 
-      uncheckedPools = [addressOf("another pool")];
-      expect((await loansNow())![0]!.doubts.join()).to.not.contain("have not checked");
-    });
+        alerts = [{ rule: "price-gap", isActive: true }];
+        expect(await ask(borrower), "a new alert").to.include({ block: second!.block, isSuperseded: true });
+        alerts = [];
+
+        await market.connection.networkHelpers.mine(3, { interval: 12 });
+        now += 600;
+        expect(await ask(borrower), "three more blocks").to.include({
+          block: second!.block,
+          isSuperseded: true,
+        });
+        now += 1_000;
+        expect((await ask(borrower))!.block).to.be.above(second!.block!);
+      });
+
+      it("gives the health at the reference price while a tripwire is active, in the same block", async () => {
+        const [calm] = (await loansNow())!;
+        const { time } = (await ask(borrower))!;
+        const prices = { poolUsd: 200, referenceUsd: 140, at: time };
+        const alert = {
+          pool: lowerHex(market.pool),
+          asset: lowerHex(market.held.token),
+          rule: "price-gap",
+          prices,
+        };
+
+        alerts = [{ ...alert, isActive: true }];
+        now += 1_000;
+        const [alarmed] = (await ask(borrower))!.pools[0]!.loans!;
+        expect(alarmed!.health).to.equal(calm!.health);
+        expectNearly(alarmed!.alarm!.atReference!.health, 0.7 * calm!.health!, 0.001);
+
+        alerts = [{ ...alert, isActive: false }];
+        expect((await loansNow())![0]).to.not.have.property("alarm");
+      });
+
+      it("says that the tripwires have not checked the pool yet", async () => {
+        uncheckedPools = [lowerHex(market.pool)];
+        expect((await loansNow())![0]!.doubts.join()).to.contain("have not checked the pool's prices");
+
+        uncheckedPools = [addressOf("another pool")];
+        expect((await loansNow())![0]!.doubts.join()).to.not.contain("have not checked");
+      });
+    }
 
     it("gives no health where a price is missing, and does not call an unread pool empty", async () => {
       await market.switchOff(market.held.feed);

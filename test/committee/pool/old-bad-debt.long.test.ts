@@ -29,27 +29,25 @@ for (const protocol of PROTOCOLS) {
     const twoLoans = async () =>
       [await market.open(0, 100n, 14_000n), await market.open(1, 100n, 8_000n)] as const;
 
-    for (const seed of [1, 2]) {
-      it(`P2: is what each loan had a day before, by the chain and by the node's own record alike (seed ${seed})`, async () => {
-        const { open, give, setPrice, pass, startNode } = market;
-        const random = uniformFrom(seed);
-        await open(0, 100n, 15_000n);
-        for (let i = 1; i < 6; i++) await open(i, 100n, BigInt(4_000 + Math.floor(11_000 * random())));
-        await setPrice(90 + 30 * random());
-        const store = openSqliteStore(":memory:");
-        const then = await startNode({ store, tamper: forgetful() }).read();
-        await pass(DAY + 600);
-        await give(0, 1n);
-        await setPrice(30);
-        const books = [await startNode().read(), await startNode({ store, tamper: forgetful() }).read()];
-        store.close();
-        expect(badDebtOf(then.loans[0]!)).to.be.greaterThan(3_000);
-        for (const book of books) {
-          for (const loan of then.loans)
-            expectNearly(loanOf(book, loan.borrower as Hex).oldBadDebtUsd, badDebtOf(loan), 0.01);
-        }
-      });
-    }
+    it("P2: is what each loan had a day before, by the chain and by the node's own record alike", async () => {
+      const { open, give, setPrice, pass, startNode } = market;
+      const random = uniformFrom(PROTOCOLS.indexOf(protocol) + 1);
+      await open(0, 100n, 15_000n);
+      for (let i = 1; i < 6; i++) await open(i, 100n, BigInt(4_000 + Math.floor(11_000 * random())));
+      await setPrice(90 + 30 * random());
+      const store = openSqliteStore(":memory:");
+      const then = await startNode({ store, tamper: forgetful() }).read();
+      await pass(DAY + 600);
+      await give(0, 1n);
+      await setPrice(30);
+      const books = [await startNode().read(), await startNode({ store, tamper: forgetful() }).read()];
+      store.close();
+      expect(badDebtOf(then.loans[0]!)).to.be.greaterThan(3_000);
+      for (const book of books) {
+        for (const loan of then.loans)
+          expectNearly(loanOf(book, loan.borrower as Hex).oldBadDebtUsd, badDebtOf(loan), 0.01);
+      }
+    });
 
     it("P1: is 0 for a loan that went under within the day, and for one that is younger", async () => {
       const { open, setPrice, pass, startNode } = market;

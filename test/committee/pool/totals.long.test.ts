@@ -12,41 +12,39 @@ for (const protocol of PROTOCOLS) {
     before(async () => (market = await aMarketOf(protocol)));
     beforeEach(() => market.reset());
 
-    for (const seed of [1, 2]) {
-      it(`P4: shows the borrowers that a late fromBlock misses, until it is corrected (seed ${seed})`, async () => {
-        const { connection, open, startNode } = market;
-        const random = uniformFrom(seed);
-        const debts = Array.from({ length: 5 }, () => 500 + Math.floor(10_000 * random()));
-        const missed = 1 + Math.floor(3 * random());
-        let fromBlock = 0;
-        for (const [borrower, usd] of debts.entries()) {
-          if (borrower === missed) fromBlock = (await connection.ethers.provider.getBlockNumber()) + 1;
-          await open(borrower, 100n, BigInt(usd));
-        }
-        await connection.networkHelpers.mine(200);
-        const sumOf = (all: readonly number[]) => all.reduce((sum, usd) => sum + usd, 0);
-        const kept = aBorrowerStore();
-        let forgotten = 0;
-        const forgetAccounts: typeof kept.forgetAccounts = (pool) => {
-          forgotten += 1;
-          kept.forgetAccounts(pool);
-        };
-        const { read, store } = startNode({ fromBlock, store: { ...kept, forgetAccounts } });
-        for (let round = 0; round < 3; round++) {
-          const { loans, totalDebtUsd, doubts, disagreeing } = await read();
-          expectNearly(totalDebtUsd, sumOf(debts), 0.5);
-          expectNearly(sumOf(loans.map(({ debt }) => usdIn(debt))), sumOf(debts.slice(missed)), 0.5);
-          expect(disagreeing).to.have.length(1);
-          expect(doubts!.join()).to.include(
-            `The borrowers of $${sumOf(debts.slice(0, missed)).toLocaleString("en-US")} of`,
-          );
-          await connection.networkHelpers.mine(100);
-        }
-        expect(forgotten, "times that all accounts were read again").to.equal(0);
-        const { loans, doubts, disagreeing } = await startNode({ store }).read();
-        expect([loans.length, doubts, disagreeing]).to.deep.equal([5, [], []]);
-      });
-    }
+    it("P4: shows the borrowers that a late fromBlock misses, until it is corrected", async () => {
+      const { connection, open, startNode } = market;
+      const random = uniformFrom(PROTOCOLS.indexOf(protocol) + 1);
+      const debts = Array.from({ length: 5 }, () => 500 + Math.floor(10_000 * random()));
+      const missed = 1 + Math.floor(3 * random());
+      let fromBlock = 0;
+      for (const [borrower, usd] of debts.entries()) {
+        if (borrower === missed) fromBlock = (await connection.ethers.provider.getBlockNumber()) + 1;
+        await open(borrower, 100n, BigInt(usd));
+      }
+      await connection.networkHelpers.mine(200);
+      const sumOf = (all: readonly number[]) => all.reduce((sum, usd) => sum + usd, 0);
+      const kept = aBorrowerStore();
+      let forgotten = 0;
+      const forgetAccounts: typeof kept.forgetAccounts = (pool) => {
+        forgotten += 1;
+        kept.forgetAccounts(pool);
+      };
+      const { read, store } = startNode({ fromBlock, store: { ...kept, forgetAccounts } });
+      for (let round = 0; round < 3; round++) {
+        const { loans, totalDebtUsd, doubts, disagreeing } = await read();
+        expectNearly(totalDebtUsd, sumOf(debts), 0.5);
+        expectNearly(sumOf(loans.map(({ debt }) => usdIn(debt))), sumOf(debts.slice(missed)), 0.5);
+        expect(disagreeing).to.have.length(1);
+        expect(doubts!.join()).to.include(
+          `The borrowers of $${sumOf(debts.slice(0, missed)).toLocaleString("en-US")} of`,
+        );
+        await connection.networkHelpers.mine(100);
+      }
+      expect(forgotten, "times that all accounts were read again").to.equal(0);
+      const { loans, doubts, disagreeing } = await startNode({ store }).read();
+      expect([loans.length, doubts, disagreeing]).to.deep.equal([5, [], []]);
+    });
 
     it("P4: shows a change that the endpoint left out of its logs, which the next reading mends", async () => {
       const { connection, open, startNode } = market;

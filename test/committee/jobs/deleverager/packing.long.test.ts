@@ -19,6 +19,8 @@ import { Watchlist } from "../../../../committee/jobs/deleverager/watchlist.ts";
 import { KEEPER, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Kept } from "./aKeeper.ts";
 
+const connection = await network.create();
+
 const { signal } = new AbortController();
 
 /** Sets the base fee of the newest block and of the next. */
@@ -32,7 +34,7 @@ async function holdBaseFee({ connection: { networkHelpers } }: Kept, gwei: numbe
 
 /** Each of these loans gains the keeper about USD 9. The first order of a batch takes 870,000 gas, and each later one 510,000. */
 async function openDueLoans(count: number, settings = {}) {
-  const kept = await deploySelling(await network.create());
+  const kept = await connection.networkHelpers.loadFixture(deploySelling);
   await openLoans(kept, count);
   const deps = aKeeper(kept, { settings });
   await deps.look();

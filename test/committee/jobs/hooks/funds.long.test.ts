@@ -41,7 +41,7 @@ const addressOf = ({ target }: Addressed) => lowerHex(target as string);
 
 /** Resolves with what plays one round, in which two members take their turns. */
 async function aRoundOf(contracts: FundContracts, ...scores: readonly Score[]) {
-  const { oracle } = await deployAaveIncentives(connection);
+  const oracle = await ethers.deployContract("ScriptedOracle");
   const deps = await aHookCallerOn(connection, { oracle, steward: oracle, guardian: oracle });
 
   return async (bps: number, status: number = STATUS.fresh) => {
@@ -298,23 +298,33 @@ describe("The nodes' calls of the treasury", () => {
   };
 
   for (const [state, reach] of Object.entries(STATES))
-    for (const [words, hinder] of Object.entries(OBSTACLES))
-      it(`are missed by the health check and on Markets, in calm and ${state}: "${words}"`, async () => {
-        const treasury = await deployRebalancer(connection, { canFail: false });
-        const hooks = { treasury: [listEdge(treasury)] };
+    describe(`in calm and ${state}`, () => {
+      let treasury: Treasury;
+      let hooks: FundContracts;
+      let reached: Awaited<ReturnType<typeof networkHelpers.takeSnapshot>>;
+
+      before(async () => {
+        treasury = await deployRebalancer(connection, { canFail: false });
+        hooks = { treasury: [listEdge(treasury)] };
         const play = await aRoundOf(hooks, treasury.score);
         await reach(treasury, play);
+
         expect((await play(CALM)).problems).to.deep.equal([]);
         expect((await readMarkets(hooks))[0]!.ending).to.match(/^The funds (?:move|return)/);
-
-        await hinder(treasury);
-
-        expect((await play(CALM)).problems.join()).to.contain(words);
-        const [{ title, ending } = { title: "", ending: "" }] = await readMarkets(hooks);
-        expect(`${title} ${ending}`.toLowerCase()).to.match(
-          new RegExp(`${words}|could not read an edge`, "i"),
-        );
+        reached = await networkHelpers.takeSnapshot();
       });
+      afterEach(() => reached.restore());
+
+      for (const [words, hinder] of Object.entries(OBSTACLES))
+        it(`are missed by the health check and on Markets: "${words}"`, async () => {
+          const play = await aRoundOf(hooks, treasury.score);
+          await hinder(treasury);
+
+          expect((await play(CALM)).problems.join()).to.contain(words);
+          const [{ title, ending } = { title: "", ending: "" }] = await readMarkets(hooks);
+          expect(`${title} ${ending}`).to.match(new RegExp(`${words}|could not read an edge`, "i"));
+        });
+    });
 
   /** Those that a vote can end, each with the words of its note. */
   const NOTES = {
