@@ -1,7 +1,6 @@
-// The oldest contracts that nodes, keepers, `deploy` and `check` work with are those of 0.9.0. With older ones they would
-// fail only when a freeze or a cancellation is due, so they refuse them at their start.
+// With some contracts of earlier releases, nodes, keepers, `deploy` and `check` would fail only when a freeze or a
+// cancellation is due. So they refuse those at their start, and say how to replace them.
 import { id as hashOfText } from "ethers";
-import type { NodeConfig } from "../config.ts";
 import { BreakwaterError } from "../lib/errors.ts";
 import type { Hex } from "../lib/hex.ts";
 import { isRefusedCanceller } from "../lib/fingerprint.ts";
@@ -34,12 +33,6 @@ const KINDS = {
 
 export type NamedContract = readonly [kind: keyof typeof KINDS, address: string | undefined];
 
-export const listNamedContracts = (config: NodeConfig): readonly NamedContract[] => [
-  ["oracle", "model" in config ? config.chain.oracle : undefined],
-  ["deleverager", config.deleverager?.address],
-  ...(config.proposals?.governors ?? []).map(({ canceller }): NamedContract => ["canceller", canceller]),
-];
-
 export class OldContractError extends BreakwaterError<"CONTRACTS_TOO_OLD"> {}
 
 export const refuseAsOld = (kind: keyof typeof KINDS, address: string): OldContractError =>
@@ -59,4 +52,42 @@ export async function refuseOldContracts(
     const code = (await rpc.send("eth_getCode", [address, "latest"], signal)) as Hex;
     if (KINDS[kind].isOld(code)) throw refuseAsOld(kind, address);
   }
+}
+
+/** The contracts of 0.9.0 that lack a function which nodes call. The key "replaces" gives each a successor. */
+const OUTDATED = {
+  guardian: (code: Hex): boolean =>
+    hasFunction(code, "emergencyStateOf(bytes32)") && !hasFunction(code, "rungToward(bytes32,uint8)"),
+  ledger: (code: Hex): boolean => hasFunction(code, "witnessedAt(bytes32)"),
+} as const;
+
+export type ReplaceableContract = readonly [kind: keyof typeof OUTDATED, address: string | undefined];
+
+export async function listOutdated(
+  contracts: readonly ReplaceableContract[],
+  rpc: Pick<Rpc, "send">,
+  signal: AbortSignal,
+): Promise<readonly ReplaceableContract[]> {
+  const outdated: ReplaceableContract[] = [];
+
+  for (const [kind, address] of contracts) {
+    if (address === undefined) continue;
+
+    const code = (await rpc.send("eth_getCode", [address, "latest"], signal)) as Hex;
+    if (OUTDATED[kind](code)) outdated.push([kind, address]);
+  }
+
+  return outdated;
+}
+
+/** Names all of them at once, so that the DAO needs to vote only once. */
+export function refuseOutdated(outdated: readonly ReplaceableContract[]): void {
+  if (outdated.length === 0) return;
+
+  const names = outdated.map(([kind, address]) => `the ${kind} ${address}`).join(" and ");
+  const addresses = outdated.map(([, address]) => `"${address}"`).join(", ");
+  throw new OldContractError(
+    "CONTRACTS_TOO_OLD",
+    `This release cannot work with ${names} of release 0.9.0. Keep the nodes on 0.10.0, add ${addresses} to the list "replaces" in the parameters, and run deploy. CHANGELOG.md has the steps, under "Upgrade from 0.10.0".`,
+  );
 }

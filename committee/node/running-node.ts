@@ -3,7 +3,6 @@ import type { ChainHealth } from "./chain-health.ts";
 import type { ChainDeps } from "./chain-parts.ts";
 import { followHeads, pollHeads } from "../chain/heads.ts";
 import { Progress } from "../chain/progress.ts";
-import { listNamedContracts, refuseOldContracts } from "../chain/refuse-old.ts";
 import { redactConfig } from "../config.ts";
 import type { NodeJob, NodeView } from "./jobs.ts";
 import { messageOf } from "../lib/errors.ts";
@@ -12,6 +11,7 @@ import type { HealthCheck, StatusServer } from "../lib/http-server.ts";
 import type { Block } from "../chain/chain-reader.ts";
 import { SLOW_PAUSE_MS } from "../chain/pace.ts";
 import type { RoundRecord } from "../jobs/rounds/round.ts";
+import { refuseOldConfig } from "./refuse-old.ts";
 
 export interface NodePlan {
   readonly deps: ChainDeps;
@@ -140,7 +140,7 @@ export class RunningNode implements NodeView {
     for (const job of this.#jobs) await job.listen?.();
 
     await rpc.assertChain(signal);
-    await refuseOldContracts(listNamedContracts(config), rpc, signal);
+    await refuseOldConfig(config, rpc, signal);
     const head = await rpc.head(signal);
     for (const job of this.#jobs) await job.start?.(head, signal);
 

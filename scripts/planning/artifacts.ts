@@ -54,6 +54,8 @@ const filesIn = (folder: string): ReadonlyMap<string, string> =>
 
 let ours: ReadonlyMap<string, string> | undefined;
 const artifacts = new Map<string, Artifact>();
+/** Each has a megabyte, and serves many contracts. */
+const buildInfos = new Map<string, BuildInfo>();
 
 /**
  * The compiled contract of this name; no two that are deployed share one. What Breakwater lacks, such as a project's own
@@ -85,8 +87,13 @@ export function* readProjectAbis(): Generator<Interface> {
   }
 }
 
-export const readBuildInfo = ({ buildInfoId, folder }: Artifact): BuildInfo =>
-  JSON.parse(readFileSync(join(folder, "build-info", `${buildInfoId}.json`), "utf8")) as BuildInfo;
+export function readBuildInfo({ buildInfoId, folder }: Artifact): BuildInfo {
+  const file = join(folder, "build-info", `${buildInfoId}.json`);
+  const known = buildInfos.get(file) ?? (JSON.parse(readFileSync(file, "utf8")) as BuildInfo);
+  buildInfos.set(file, known);
+
+  return known;
+}
 
 /** Creation code with its libraries and arguments in it. `libraries` has their addresses by name. */
 export const creationCode = (

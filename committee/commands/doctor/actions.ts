@@ -35,9 +35,7 @@ export const FIX_GAS = 250_000n;
 /** The ledger's dearest call: a settlement that walks through 100 rounds of a feed. */
 export const SETTLE_GAS = 1_450_000n;
 
-const floorsAbi = new Abi([
-  "function WITHDRAW_GAS() view returns (uint256)",
-]);
+const floorsAbi = new Abi(["function WITHDRAW_GAS() view returns (uint256)"]);
 
 const findLargest = (all: readonly bigint[]): bigint => all.reduce((a, b) => (a > b ? a : b), 0n);
 

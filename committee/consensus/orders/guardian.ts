@@ -75,8 +75,8 @@ async function readLadder(
   const [ordersLeft, supported, from] = await Promise.all([
     readView(ask.ordersLeft(marketId, RUNGS.indexOf(rung)), at),
     readOptionalView(pauseAdapterAbi.at(policy.adapter).supportedRungs(policy.target, policy.asset), at),
-    // Only below a freeze can an order start elsewhere than the ladder stands, and not on a guardian of 0.9.0.
-    isBelowFreeze ? readOptionalView(ask.rungToward(marketId, RUNGS.indexOf(rung)), at) : null,
+    // Only below a freeze can an order start elsewhere than the ladder stands.
+    isBelowFreeze ? readView(ask.rungToward(marketId, RUNGS.indexOf(rung)), at) : null,
   ]);
   const found = lowerHex(trusted);
   if (found !== committee)
@@ -123,8 +123,7 @@ async function readMarket({ chainId, oracle }: OrderContracts, marketId: Hex, at
 async function readElectorate({ committee }: OrderContracts, madeUnder: Hex | undefined, at: PinnedReader) {
   const { members, quorum, minOperators } = await readSeats(committee, at);
   const committeeDigest = lowerHex(await readView(committeeAbi.at(committee).digest(), at));
-  // `roster` reverts for a member whose signature does not count. A committee of before `onlyWeightsMovedSince` does not
-  // answer that: its guardian takes orders of the present digest only.
+  // `roster` reverts for a member whose signature does not count.
   const [onlyWeightsMoved, ...seats] = await readOptionalViews(
     [
       committeeAbi.at(committee).onlyWeightsMovedSince(madeUnder ?? committeeDigest),

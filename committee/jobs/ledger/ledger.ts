@@ -4,7 +4,7 @@ import { lowerHex } from "../../lib/hex.ts";
 import type { Hex } from "../../lib/hex.ts";
 import type { Block, PinnedReader } from "../../chain/chain-reader.ts";
 import { MARKET_KIND } from "../../chain/roster.ts";
-import { readOptionalViews, readView, silence } from "../../chain/views.ts";
+import { readView, readViews } from "../../chain/views.ts";
 import type { KeptRound } from "../../store/sqlite.ts";
 import type { KeepingContracts, KeepingDeps } from "./types.ts";
 
@@ -50,17 +50,12 @@ export async function readLedgerState(contracts: KeepingContracts, at: PinnedRea
   };
 }
 
-/** How many rounds share one rating, and the feed that draws it. Null for a ledger that rates every round, which may lack both views. */
-export async function readSample(
-  ledger: Hex,
-  at: PinnedReader,
-): Promise<{ rounds: bigint; seedFeed: Hex } | null> {
-  const sampled = ledgerAbi.at(ledger);
-  const [rounds, seedFeed] = await readOptionalViews([sampled.sampleRounds(), sampled.seedFeed()], at);
-  if (rounds === null || rounds === 1n) return null;
-  if (seedFeed === null) throw silence(sampled.seedFeed());
+/** How many rounds share one rating, and the feed that draws it. Null for a ledger that rates every round. */
+async function readSample(ledger: Hex, at: PinnedReader): Promise<{ rounds: bigint; seedFeed: Hex } | null> {
+  const ask = ledgerAbi.at(ledger);
+  const [rounds, seedFeed] = await readViews([ask.sampleRounds(), ask.seedFeed()], at);
 
-  return { rounds, seedFeed };
+  return rounds === 1n ? null : { rounds, seedFeed };
 }
 
 /** A market of a past or present set, as far as the ledger asks. */

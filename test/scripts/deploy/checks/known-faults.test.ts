@@ -10,17 +10,17 @@ function describeRelease(id: string, release: string): string {
 
 describe("the known faults of a released contract", () => {
   it("come with the edit and the command that replace it", () => {
-    expect(describeRelease("ShadowLedger", "0.9.0"))
-      .to.contain("FAULT ShadowLedger at 0x1, of release 0.9.0, takes a forecast")
+    expect(describeRelease("MetaMorphoLossFeed", "0.9.0"))
+      .to.contain("FAULT MetaMorphoLossFeed at 0x1, of release 0.9.0, counts a gift")
       .and.contain('add "0x1" to the list "replaces" in mine.json')
       .and.contain("npx breakwater deploy --parameters mine.json");
   });
 
   it("are none in a contract that has changed for another reason", () => {
-    expect(describeRelease("SkillLedger", "0.9.0")).to.equal("");
+    expect(describeRelease("Deleverager", "0.9.0")).to.equal("");
   });
 
-  for (const name of ["MorphoVaultV2LossFeed", "MetaMorphoLossFeed", "ShadowLedger"])
+  for (const name of ["MorphoVaultV2LossFeed", "MetaMorphoLossFeed"])
     it(`end with 0.9.0 for ${name}`, () => {
       expect(describeRelease(name, "0.9.0")).to.contain("FAULT").and.contain('"replaces"');
       expect(describeRelease(name, "0.10.0")).to.equal("");
