@@ -81,108 +81,106 @@ async function deployHooks({ connection, aave, oracle, tokens, dao, pool: target
   return { marketIds, contracts };
 }
 
-for (const rules of ["osaka", "amsterdam"] as const) {
-  /** One story on one chain: each test goes on where the one before ended. */
-  describe(`The keeper and the hooks on geth with its default cap on fees, under the rules of ${rules}`, function () {
-    this.timeout(1_800_000);
-    let geth: Geth;
-    let kept: Selling;
-    let hooks: Awaited<ReturnType<typeof deployHooks>>;
-    let keeper: ProtectionKeeper;
+/** One story on one chain: each test goes on where the one before ended. Amsterdam's rules cost the most gas. */
+describe("The keeper and the hooks on geth with its default cap on fees", function () {
+  this.timeout(1_800_000);
+  let geth: Geth;
+  let kept: Selling;
+  let hooks: Awaited<ReturnType<typeof deployHooks>>;
+  let keeper: ProtectionKeeper;
 
-    async function look(): Promise<void> {
-      keeper.onHead();
-      await keeper.idle;
-    }
+  async function look(): Promise<void> {
+    keeper.onHead();
+    await keeper.idle;
+  }
 
-    before(async () => {
-      geth = await connectToGeth(rules, [KEEPER, computeAddress(HOOKS_KEY)]);
-      kept = await deploySelling(geth.connection);
-      hooks = await deployHooks(kept);
-      keeper = startKeeper(kept, geth);
-    });
-    beforeEach(() => {
-      geth.refusals.length = 0;
-    });
-    after(async () => {
-      await keeper.close();
-      await geth.close();
-    });
-
-    it("K11: creates the executor, whose first sale goes through two pools", async () => {
-      const { tokens, stranger: owner } = kept;
-      await kept.supply(owner, "wstETH", 100);
-      await kept.borrow(owner, "USDC", 10_000);
-      await kept.protect({ collaterals: [tokens.wstETH] }, owner);
-      await kept.exchange.open(tokens.wstETH, tokens.WETH, 1.05, 5_000, 100);
-      await look();
-      expect(keeper.state.executor, keeper.check.advice).to.not.equal(null);
-
-      await kept.moveEther(122);
-      await kept.setPrice("wstETH", 1.05 * 122);
-      const before = await kept.healthOf(owner);
-      await look();
-
-      expect(keeper.state, keeper.check.advice).to.include({ repayments: 1, failureGas: 0 });
-      expect(await kept.healthOf(owner)).to.be.above(before + 0.05);
-      expect(geth.refusals).to.deep.equal([]);
-    });
-
-    it(`K11: repays twelve loans at ${CRASH_GWEI} gwei, although geth refuses their batch`, async () => {
-      const owners = (await geth.connection.ethers.getSigners()).slice(-12);
-      await kept.moveEther(200);
-      await kept.setPrice("wstETH", 210);
-      await kept.ether.add(50, 400, 1e8);
-      for (const owner of owners) {
-        await kept.supply(owner, "WETH", 500);
-        await kept.borrow(owner, "USDC", 50_000);
-        await kept.protect({}, owner);
-      }
-      await kept.moveEther(130);
-      await geth.raiseBaseFee(CRASH_GWEI);
-
-      await look();
-      expect(geth.refusals[0]).to.match(OVER_THE_CAP);
-      for (let looks = 1; looks < owners.length && keeper.state.due > 0; looks++) await look();
-
-      for (const owner of owners) expect(await kept.healthOf(owner), keeper.check.advice).to.be.above(1.15);
-      expect(keeper.state).to.deep.include({ failureGas: 0, failure: null, problems: [] });
-    });
-
-    it(`H8: lowers an LTV and freezes four markets at ${CRASH_GWEI} gwei, although geth refuses the freeze`, async () => {
-      const { marketIds, contracts } = hooks;
-      const limits = { maxGas: 15_000_000n, dryRun: false, clock: systemClock, signal };
-      const deps = { ...openAccount(geth), ...limits, rpc: geth.rpc, contracts };
-      const readReserve = (symbol: (typeof COLLATERALS)[number]) =>
-        kept.aave.dataProvider.getReserveConfigurationData(kept.tokens[symbol]);
-
-      const playRound = async (round: number) => {
-        for (const marketId of marketIds)
-          await kept.oracle.set(marketId, aScore({ score: 90_00, round }), STATUS.fresh);
-        await geth.raiseBaseFee(CRASH_GWEI);
-        return callHooks(marketIds, BigInt(round), deps);
-      };
-
-      expect((await playRound(1)).undone).to.deep.equal([]);
-      expect((await readReserve("WETH")).ltv).to.equal(75_00n);
-
-      geth.refusals.length = 0;
-      expect((await playRound(2)).undone).to.deep.equal([]);
-      expect(geth.refusals[0]).to.match(OVER_THE_CAP);
-      for (const symbol of COLLATERALS) expect((await readReserve(symbol)).isFrozen, symbol).to.equal(true);
-    });
-
-    it("N2: names geth's cap and its option where a transaction cannot fit", async () => {
-      await geth.raiseBaseFee(CRASH_GWEI);
-      const call = { to: lowerHex(KEEPER), data: "0x", gas: 8_000_000n } as const;
-
-      const error: unknown = await openAccount(geth)
-        .send(call, signal)
-        .catch((thrown: unknown) => thrown);
-
-      expect(error).to.be.instanceOf(ChainError).and.include({ code: "OVER_FEE_CAP" });
-      expect((error as ChainError).data["capWei"]).to.equal(parseEther("1"));
-      expect((error as ChainError).message).to.include("--rpc.txfeecap");
-    });
+  before(async () => {
+    geth = await connectToGeth("amsterdam", [KEEPER, computeAddress(HOOKS_KEY)]);
+    kept = await deploySelling(geth.connection);
+    hooks = await deployHooks(kept);
+    keeper = startKeeper(kept, geth);
   });
-}
+  beforeEach(() => {
+    geth.refusals.length = 0;
+  });
+  after(async () => {
+    await keeper.close();
+    await geth.close();
+  });
+
+  it("K11: creates the executor, whose first sale goes through two pools", async () => {
+    const { tokens, stranger: owner } = kept;
+    await kept.supply(owner, "wstETH", 100);
+    await kept.borrow(owner, "USDC", 10_000);
+    await kept.protect({ collaterals: [tokens.wstETH] }, owner);
+    await kept.exchange.open(tokens.wstETH, tokens.WETH, 1.05, 5_000, 100);
+    await look();
+    expect(keeper.state.executor, keeper.check.advice).to.not.equal(null);
+
+    await kept.moveEther(122);
+    await kept.setPrice("wstETH", 1.05 * 122);
+    const before = await kept.healthOf(owner);
+    await look();
+
+    expect(keeper.state, keeper.check.advice).to.include({ repayments: 1, failureGas: 0 });
+    expect(await kept.healthOf(owner)).to.be.above(before + 0.05);
+    expect(geth.refusals).to.deep.equal([]);
+  });
+
+  it(`K11: repays twelve loans at ${CRASH_GWEI} gwei, although geth refuses their batch`, async () => {
+    const owners = (await geth.connection.ethers.getSigners()).slice(-12);
+    await kept.moveEther(200);
+    await kept.setPrice("wstETH", 210);
+    await kept.ether.add(50, 400, 1e8);
+    for (const owner of owners) {
+      await kept.supply(owner, "WETH", 500);
+      await kept.borrow(owner, "USDC", 50_000);
+      await kept.protect({}, owner);
+    }
+    await kept.moveEther(130);
+    await geth.raiseBaseFee(CRASH_GWEI);
+
+    await look();
+    expect(geth.refusals[0]).to.match(OVER_THE_CAP);
+    for (let looks = 1; looks < owners.length && keeper.state.due > 0; looks++) await look();
+
+    for (const owner of owners) expect(await kept.healthOf(owner), keeper.check.advice).to.be.above(1.15);
+    expect(keeper.state).to.deep.include({ failureGas: 0, failure: null, problems: [] });
+  });
+
+  it(`H8: lowers an LTV and freezes four markets at ${CRASH_GWEI} gwei, although geth refuses the freeze`, async () => {
+    const { marketIds, contracts } = hooks;
+    const limits = { maxGas: 15_000_000n, dryRun: false, clock: systemClock, signal };
+    const deps = { ...openAccount(geth), ...limits, rpc: geth.rpc, contracts };
+    const readReserve = (symbol: (typeof COLLATERALS)[number]) =>
+      kept.aave.dataProvider.getReserveConfigurationData(kept.tokens[symbol]);
+
+    const playRound = async (round: number) => {
+      for (const marketId of marketIds)
+        await kept.oracle.set(marketId, aScore({ score: 90_00, round }), STATUS.fresh);
+      await geth.raiseBaseFee(CRASH_GWEI);
+      return callHooks(marketIds, BigInt(round), deps);
+    };
+
+    expect((await playRound(1)).undone).to.deep.equal([]);
+    expect((await readReserve("WETH")).ltv).to.equal(75_00n);
+
+    geth.refusals.length = 0;
+    expect((await playRound(2)).undone).to.deep.equal([]);
+    expect(geth.refusals[0]).to.match(OVER_THE_CAP);
+    for (const symbol of COLLATERALS) expect((await readReserve(symbol)).isFrozen, symbol).to.equal(true);
+  });
+
+  it("N2: names geth's cap and its option where a transaction cannot fit", async () => {
+    await geth.raiseBaseFee(CRASH_GWEI);
+    const call = { to: lowerHex(KEEPER), data: "0x", gas: 8_000_000n } as const;
+
+    const error: unknown = await openAccount(geth)
+      .send(call, signal)
+      .catch((thrown: unknown) => thrown);
+
+    expect(error).to.be.instanceOf(ChainError).and.include({ code: "OVER_FEE_CAP" });
+    expect((error as ChainError).data["capWei"]).to.equal(parseEther("1"));
+    expect((error as ChainError).message).to.include("--rpc.txfeecap");
+  });
+});

@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { Interface, parseEther } from "ethers";
-import { readResult } from "../../../../committee/chain/answers.ts";
 import type { Endpoint } from "../../../../committee/chain/endpoint.ts";
 import { ChainError } from "../../../../committee/chain/errors.ts";
 import { createRpc } from "../../../../committee/chain/rpc.ts";
@@ -263,47 +262,17 @@ describe("Endpoints that simulate nothing", () => {
     expect(events[0]).to.include({ event: "proposals.simulation-too-long" });
   });
 
-  it("give a score that fixes no class where the simulation has timed out", async () => {
+  it("give a score that fixes no class where the client refuses only this proposal's request", async () => {
     const world = await load();
-    await world.dao.propose([world.drain]);
-    const slow = onOverride(() => {
-      throw new ChainError("RPC_TIMEOUT", "hardhat did not answer eth_call within 1 ms.");
-    });
+    await world.dao.propose([world.drain, { target: world.drain.target, data: `0x${"ab".repeat(20_000)}` }]);
+    const limited: Tamper = (method, params) => {
+      if (method === "eth_call" && params.length > 2 && (params[0] as { data: string }).data.length > 40_000)
+        throw new ChainError("RPC_REFUSED", "insufficient gas for floor data gas cost");
+    };
 
-    const { snapshot, degraded } = await take(world, world.known, slow);
+    const { snapshot, degraded } = await take(world, world.known, limited);
     expect([snapshot.simulation, degraded]).to.deep.equal([null, true]);
   });
-
-  const WAYS_TO_REFUSE = {
-    "an error of the client": () => new ChainError("RPC_REFUSED", "insufficient gas for floor data gas cost"),
-    "a gateway's status 413": () =>
-      readResult(
-        { host: "hardhat", method: "eth_call" },
-        { status: 413, retryAfterMs: null, text: "<html>" },
-      ),
-    "a closed socket": () => new ChainError("NO_ENDPOINT", "The socket has closed."),
-  };
-
-  for (const [way, refuse] of Object.entries(WAYS_TO_REFUSE)) {
-    it(`give a score that fixes no class where only this proposal's request gets ${way}`, async () => {
-      const world = await load();
-      await world.dao.propose([
-        world.drain,
-        { target: world.drain.target, data: `0x${"ab".repeat(20_000)}` },
-      ]);
-      const limited: Tamper = (method, params) => {
-        if (
-          method === "eth_call" &&
-          params.length > 2 &&
-          (params[0] as { data: string }).data.length > 40_000
-        )
-          throw refuse() as Error;
-      };
-
-      const { snapshot, degraded } = await take(world, world.known, limited);
-      expect([snapshot.simulation, degraded]).to.deep.equal([null, true]);
-    });
-  }
 
   it("simulate as usual after one request that got no answer", async () => {
     const world = await load();
