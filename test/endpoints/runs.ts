@@ -66,7 +66,7 @@ async function aRound(): Promise<World> {
     Promise.all(chain.marketIds.map(async (id) => (await chain.oracle.score(id)).record));
 
   async function run(url: string): Promise<Outcome> {
-    const hub = createMemoryHub({ clock: systemClock });
+    const hub = createMemoryHub();
     const starts = [0, 1, 2, 3, 4].map((member) =>
       startMember(chain, member, { hub, parts: { endpoints: [openEndpoint(url, TIMEOUT_MS)] } }),
     );
@@ -172,7 +172,7 @@ async function aScore(): Promise<World> {
   return { connection: scored.connection, run };
 }
 
-async function readPrinted(command: () => Promise<void>): Promise<unknown> {
+async function readPrinted(command: () => Promise<unknown>): Promise<unknown> {
   const write = process.stdout.write.bind(process.stdout);
   const printed: string[] = [];
   process.stdout.write = (text: string) => printed.push(text) > 0;
