@@ -65,7 +65,7 @@ export const SCOPES: readonly Scope[] = [
     purpose: "bounds on the prices of wrappers and stablecoins",
     contracts: "feeds/PriceBound",
     deployedBy: "with `bounds`",
-    tests: ["*/{PriceBound,price-bounds,deployBounds}"],
+    tests: ["*/{PriceBound,price-bounds}"],
     guarantees: /^B/,
   },
   {
@@ -73,7 +73,7 @@ export const SCOPES: readonly Scope[] = [
     purpose: "stops money from moving at a wrong price on Aave",
     contracts: "adapters/AaveV3Holding*",
     deployedBy: "with `holds`",
-    tests: ["**/{PriceHolds,holds,deployHolds}"],
+    tests: ["**/{PriceHolds,holds}"],
     guarantees: /^L/,
   },
   {
@@ -166,7 +166,7 @@ export const SCOPES: readonly Scope[] = [
     purpose: "take the place of live hooks and deleveragers",
     contracts: "successors/*",
     deployedBy: "with `replaces`",
-    tests: ["*/Successor", "integration/replace{Contracts,OnProtocols}"],
+    tests: ["*/Successor", "deployments/{replace,protocols/}"],
     guarantees: /^U/,
   },
   {

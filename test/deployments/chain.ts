@@ -2,6 +2,7 @@
 import { network } from "hardhat";
 import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import type { RpcSource } from "../../scripts/local-chain/rpc.ts";
+import { saveFolder } from "./save-folder.ts";
 
 export interface Disturbance {
   /** The run is killed once this many of its transactions are mined, before it learns of the last one. */
@@ -10,6 +11,7 @@ export interface Disturbance {
   readonly undoesBlocks?: boolean;
 }
 
+const KILLED = "The run was killed.";
 const SENDING = ["eth_sendRawTransaction", "eth_sendTransaction"];
 
 export type UnsteadyChain = Awaited<ReturnType<typeof startUnsteadyChain>>;
@@ -25,12 +27,16 @@ export async function startUnsteadyChain() {
     0,
   );
 
-  /** Time stands still during a run, so that two runs store the same. */
+  /**
+   * Time stands still during a run, so that two runs store the same. A killed run gets no more answers, and whatever it
+   * writes to its folder afterwards is undone.
+   */
   async function disturb(
-    run: (signal: AbortSignal) => Promise<number>,
+    run: () => Promise<number>,
+    folder: string,
     { killAfter, undoesBlocks = false }: Disturbance,
   ) {
-    const killer = new AbortController();
+    let restoreFolder: (() => void) | undefined;
     const undone = new Set<number>();
     let beforeLast: { readonly restore: () => Promise<void> } | undefined;
     let sent = 0;
@@ -45,7 +51,7 @@ export async function startUnsteadyChain() {
     };
 
     request = async (call) => {
-      killer.signal.throwIfAborted();
+      if (restoreFolder !== undefined) throw new Error(KILLED);
       if (call.method === "web3_clientVersion") return "reth/v1.0.0";
 
       if (call.method === "eth_getBlockByNumber" && call.params[0] === "finalized") {
@@ -60,15 +66,18 @@ export async function startUnsteadyChain() {
       await networkHelpers.time.setNextBlockTimestamp(await networkHelpers.time.latest());
       const hash: unknown = await provider.request(call);
 
-      if (++sent === killAfter) killer.abort();
-      killer.signal.throwIfAborted();
-      return hash;
+      if (++sent !== killAfter) return hash;
+
+      restoreFolder = saveFolder(folder);
+      throw new Error(KILLED);
     };
 
-    const exitCode = await run(killer.signal);
+    const exitCode = await run();
+    restoreFolder?.();
     await undoLastBlock();
+    request = (call) => provider.request(call);
 
-    return { exitCode, isKilled: killer.signal.aborted, undoneBlocks: undone.size };
+    return { exitCode, isKilled: restoreFolder !== undefined, undoneBlocks: undone.size };
   }
 
   return { connection, url: `http://127.0.0.1:${server.port}`, disturb, close: () => server.close() };

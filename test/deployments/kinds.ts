@@ -1,20 +1,21 @@
 // Every kind of deployment, as the runs that its users make.
-import { execFile } from "node:child_process";
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { network } from "hardhat";
 import { deployOnMarket } from "../../scripts/deploy/breakwater.ts";
-import { ENTRY, FILE, SIGNERS, aFolder, aTrial } from "../fixtures/aTrial.ts";
+import { FILE, SIGNERS } from "../fixtures/aTrial.ts";
 import type { KEYS } from "../fixtures/aTrial.ts";
 import { DAO } from "../fixtures/anExample.ts";
 import { deployExistingDao } from "../fixtures/anExistingDao.ts";
 import { createFunds } from "../fixtures/createFunds.ts";
 import { deployFundedLender, describeLender } from "../fixtures/ownLender.ts";
-import { aReplacing } from "../fixtures/replacing.ts";
+import { runBreakwater } from "../fixtures/runBreakwater.ts";
+import { BARE } from "./aave.ts";
+import type { AavePool } from "./aave.ts";
 import type { UnsteadyChain } from "./chain.ts";
 
 /** Resolves with the exit code. */
-export type Run = (signal: AbortSignal) => Promise<number>;
+export type Run = () => Promise<number>;
 
 export interface Story {
   readonly folder: string;
@@ -33,32 +34,15 @@ function listRuns(
   { folder }: Pick<Story, "folder">,
   ...keys: (keyof typeof KEYS | null)[]
 ): Story {
-  const runs = keys.map((key): Run => (signal) => {
+  const runs = keys.map((key): Run => async () => {
     const words = ["deploy", "--parameters", FILE, "--rpc", url, "--key", `file://${key ?? "deployer"}.key`];
-    const args = [ENTRY, ...words, ...(key === null ? [] : ["--send"])];
+    const { code, stdout, stderr } = await runBreakwater(folder, key === null ? words : [...words, "--send"]);
+    appendFileSync(join(folder, OUTPUT), `${stdout}${stderr}\n`);
 
-    return new Promise((resolve) => {
-      execFile(
-        process.execPath,
-        args,
-        { cwd: folder, signal, killSignal: "SIGKILL" },
-        (error, stdout, stderr) => {
-          appendFileSync(join(folder, OUTPUT), `${stdout}${stderr}\n`);
-          resolve(error === null ? 0 : Number(error.code));
-        },
-      );
-    });
+    return code;
   });
 
   return { folder, runs };
-}
-
-async function deployPool({ url }: UnsteadyChain) {
-  const trial = await aTrial(url);
-  await trial.deploy("deployer");
-  await trial.deploy("dao");
-
-  return trial;
 }
 
 async function describeCanceller({ connection }: UnsteadyChain) {
@@ -67,24 +51,17 @@ async function describeCanceller({ connection }: UnsteadyChain) {
   return { governor: await dao.governor.getAddress() };
 }
 
-async function describeGate(chain: UnsteadyChain) {
-  const place = aFolder<object>(chain.url);
+async function describeGate(chain: UnsteadyChain, { write }: AavePool): Promise<void> {
   const committee = { members: SIGNERS.map((signer) => ({ signer })) };
-  place.write(FILE, { chainId: 31_337, canceller: await describeCanceller(chain), committee });
 
-  return place;
+  write(FILE, { chainId: 31_337, canceller: await describeCanceller(chain), committee });
 }
 
-async function describeDeleverager({ url }: UnsteadyChain) {
-  const trial = await aTrial(url);
-  const { addressesProvider } = trial.reviewed;
-  trial.write(FILE, { chainId: 31_337, addressesProvider, deleverager: { admin: DAO } });
-
-  return trial;
+function describeDeleverager({ write, reviewed: { addressesProvider } }: AavePool): void {
+  write(FILE, { chainId: 31_337, addressesProvider, deleverager: { admin: DAO } });
 }
 
-async function prepareOwnLender({ connection, url }: UnsteadyChain): Promise<Story> {
-  const { folder } = aFolder(url);
+async function prepareOwnLender({ connection, url }: UnsteadyChain, { folder }: AavePool): Promise<Story> {
   const input = await describeLender(connection, await deployFundedLender(connection));
 
   const run: Run = async () => {
@@ -107,92 +84,99 @@ async function prepareOwnLender({ connection, url }: UnsteadyChain): Promise<Sto
   return { folder, runs: [run, run] };
 }
 
-/** Each brings a new chain to where its runs begin. */
+/** Each brings a chain with a pool, and the folder with that pool's file, to where its runs begin. */
 export const KINDS = {
-  "a pool": async (chain) =>
-    listRuns(chain, await aTrial(chain.url), null, "deployer", null, "dao", "deployer"),
+  async "a pool with a gate"(chain, pool) {
+    pool.set({ ...BARE, canceller: await describeCanceller(chain) });
 
-  async "a pool with a gate"(chain) {
-    const trial = await aTrial(chain.url);
-    const canceller = await describeCanceller(chain);
-    trial.edit((file) => Object.assign(file, { canceller }));
-
-    return listRuns(chain, trial, "deployer", "dao", null);
+    return listRuns(chain, pool, "deployer", "dao", null);
   },
 
-  async "a pool with our governor"(chain) {
-    const trial = await aTrial(chain.url);
-    const token = await chain.connection.ethers.deployContract("DemoVotes", ["Votes", "VOTE"]);
+  async "a pool with our governor"(chain, pool) {
+    const token = await pool.ethers.deployContract("DemoVotes", ["Votes", "VOTE"]);
     await token.mint(DAO, 10n ** 24n);
 
     const terms = JSON.parse(readFileSync(GOVERNANCE, "utf8")) as object;
-    const governance = { ...terms, token: token.target, treasuryFeed: trial.reviewed.reserves["USDC"]!.feed };
-    trial.edit((file) => Object.assign(file, { governance }));
+    const governance = { ...terms, token: token.target, treasuryFeed: pool.reviewed.reserves["USDC"]!.feed };
+    pool.set({ governance });
 
-    return listRuns(chain, trial, "deployer", "dao", null);
+    return listRuns(chain, pool, null, "deployer", null, "dao", "deployer");
   },
 
-  async "incentive gates and a treasury"(chain) {
-    const trial = await deployPool(chain);
-    const { sections } = await createFunds(chain.connection, trial);
-    trial.edit((file) => Object.assign(file, sections));
+  async "incentive gates and a treasury"(chain, pool) {
+    pool.set(BARE);
+    await pool.deployUnchecked();
+    pool.set((await createFunds(chain.connection, pool)).sections);
 
-    return listRuns(chain, trial, null, "deployer", "dao", "dao", "deployer");
+    return listRuns(chain, pool, null, "deployer", "dao", "dao", "deployer");
   },
 
-  "a gate": async (chain) => listRuns(chain, await describeGate(chain), null, "deployer", null),
+  async "a gate"(chain, pool) {
+    await describeGate(chain, pool);
 
-  "a deleverager": async (chain) => listRuns(chain, await describeDeleverager(chain), null, "deployer", null),
+    return listRuns(chain, pool, null, "deployer", null);
+  },
+
+  "a deleverager"(chain, pool) {
+    describeDeleverager(pool);
+
+    return listRuns(chain, pool, null, "deployer", null);
+  },
 
   "one's own lender": prepareOwnLender,
 
-  async "a change"(chain) {
-    const trial = await deployPool(chain);
-    trial.edit((file) => {
+  async "a change"(chain, pool) {
+    const { steward, guardian, deleverager } = pool.reviewed;
+    pool.edit((file) => {
+      file.steward["wstETH"] = steward["wstETH"];
+      file.guardian["wstETH"] = guardian["wstETH"];
+      file.deleverager!["wstETH"] = deleverager!["wstETH"];
+    });
+    await pool.deployUnchecked();
+
+    pool.edit((file) => {
       file.committee.members[3]!.signer = `0x${"5".repeat(40)}`;
       file.brake = `0x${"6".repeat(40)}`;
       file.lent = ["USDC"];
-      delete file.steward["wstETH"];
-      delete file.guardian["wstETH"];
-      delete file.deleverager!["wstETH"];
+      for (const section of [file.steward, file.guardian, file.deleverager]) delete section?.["wstETH"];
     });
 
-    return listRuns(chain, trial, null, "deployer", "dao", "dao");
+    return listRuns(chain, pool, null, "deployer", "dao", "dao");
   },
 
-  async "a change that no proposal completes"(chain) {
-    const trial = await deployPool(chain);
-    trial.edit((file) => {
+  async "a change that no proposal completes"(chain, pool) {
+    await pool.deployUnchecked();
+    pool.edit((file) => {
       file.brake = `0x${"6".repeat(40)}`;
       file.ledger["gapLimit"]! += 1;
     });
 
-    return listRuns(chain, trial, "dao", "deployer", null);
+    return listRuns(chain, pool, "dao", "deployer", null);
   },
 
-  async "a replacement of hooks and ledgers"(chain) {
-    const trial = await deployPool(chain);
-    aReplacing(chain.connection, trial).name("PauseGuardian", "CollateralSteward", "SkillLedger");
+  async "a replacement of hooks and ledgers"(chain, pool) {
+    await pool.deployUnchecked();
+    pool.nameAsReplaced("PauseGuardian", "CollateralSteward", "SkillLedger");
 
-    return listRuns(chain, trial, null, "deployer", "dao", "deployer", null, "dao");
+    return listRuns(chain, pool, null, "deployer", "dao", "deployer", null, "dao");
   },
 
-  async "a replacement of a canceller"(chain) {
-    const place = await describeGate(chain);
-    await chain.connection.networkHelpers.time.increase(60);
-    await place.deploy("deployer");
-    aReplacing(chain.connection, place).name("RiskCanceller");
+  async "a replacement of a canceller"(chain, pool) {
+    await describeGate(chain, pool);
+    await pool.networkHelpers.time.increase(60);
+    await pool.deploy("deployer");
+    pool.nameAsReplaced("RiskCanceller");
 
-    return listRuns(chain, place, null, "deployer");
+    return listRuns(chain, pool, null, "deployer");
   },
 
-  async "a replacement of a deleverager"(chain) {
-    const place = await describeDeleverager(chain);
-    await place.deploy("deployer");
-    aReplacing(chain.connection, place).name("Deleverager");
+  async "a replacement of a deleverager"(chain, pool) {
+    describeDeleverager(pool);
+    await pool.deploy("deployer");
+    pool.nameAsReplaced("Deleverager");
 
-    return listRuns(chain, place, null, "deployer", "dao");
+    return listRuns(chain, pool, null, "deployer", "dao");
   },
-} satisfies Record<string, (chain: UnsteadyChain) => Promise<Story>>;
+} satisfies Record<string, (chain: UnsteadyChain, pool: AavePool) => Story | Promise<Story>>;
 
 export type Kind = keyof typeof KINDS;

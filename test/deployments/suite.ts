@@ -1,16 +1,19 @@
 // With BREAKWATER_RECORD=FOLDER, the suite rewrites recorded.json. It also leaves all calldata and files in that folder, so
 // that two commits can be compared.
-import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { expect } from "chai";
 import { getCreate2Address, dataSlice, keccak256 } from "ethers";
 import { CREATE2_FACTORY } from "../../scripts/planning/create2-factory.ts";
 import { DAO } from "../fixtures/anExample.ts";
-import { TIMELOCK_DELAY } from "../fixtures/replacing.ts";
+import { anAavePool } from "./aave.ts";
+import type { AavePool } from "./aave.ts";
 import { startUnsteadyChain } from "./chain.ts";
 import type { Disturbance, UnsteadyChain } from "./chain.ts";
 import { KINDS, OUTPUT } from "./kinds.ts";
 import type { Kind, Story } from "./kinds.ts";
+import { TIMELOCK_DELAY } from "./place.ts";
 
 const RECORDED = join(import.meta.dirname, "recorded.json");
 const START = Date.parse("2026-01-01T01:00:00Z") / 1_000;
@@ -30,6 +33,11 @@ interface Outcome {
   /** The hashes of the code and the storage of each contract that the run has called, or that a file names. */
   readonly state: Readonly<Record<string, string>>;
   readonly files: Readonly<Record<string, string>>;
+}
+
+interface Site {
+  readonly chain: UnsteadyChain;
+  readonly pool: AavePool;
 }
 
 async function readTransactions(
@@ -84,19 +92,37 @@ async function readState(
   return state;
 }
 
-/** A killed run is started again until it ends by itself. */
-async function play(chain: UnsteadyChain, story: Story, disturbance: Disturbance) {
+/** Nothing can disturb a run that sends nothing, and leaves the files of the run before it. */
+const isIdle = (outcomes: readonly Outcome[], index: number): boolean =>
+  outcomes[index]?.transactions.length === 0 &&
+  isDeepStrictEqual(outcomes[index].files, outcomes[index - 1]?.files);
+
+/**
+ * A killed run is started again until it ends by itself.
+ * @param undisturbed An earlier play, whose idle runs are not repeated.
+ */
+async function play(
+  chain: UnsteadyChain,
+  story: Story,
+  disturbance: Disturbance,
+  undisturbed: readonly Outcome[] = [],
+) {
   const { time } = chain.connection.networkHelpers;
   const outcomes: Outcome[] = [];
   let disturbances = 0;
 
   for (const [index, run] of story.runs.entries()) {
+    if (isIdle(undisturbed, index)) {
+      outcomes.push(undisturbed[index]!);
+      continue;
+    }
+
     await time.increaseTo(START + index * TIMELOCK_DELAY);
     const before = await time.latestBlock();
 
     let ended;
     do {
-      ended = await chain.disturb(run, disturbance);
+      ended = await chain.disturb(run, story.folder, disturbance);
       disturbances += Number(ended.isKilled) + ended.undoneBlocks;
     } while (ended.isKilled);
 
@@ -144,12 +170,11 @@ function recordIfAsked(kind: Kind, outcomes: readonly Outcome[], output: string)
 }
 
 /** @param killAfter How many transactions a run sends before it is killed. */
-export function describeDeployment(kind: Kind, killAfter = 1): void {
-  describe(`The deployment of ${kind}`, function () {
-    this.timeout(1_800_000);
+function describeKind(kind: Kind, killAfter: number, open: () => Promise<Site>): void {
+  describe(`of ${kind}`, () => {
     let chain: UnsteadyChain;
     let story: Story;
-    let start: { readonly restore: () => Promise<void> };
+    let restoreStart: () => Promise<void>;
     let undisturbed: readonly Outcome[];
 
     const readOutput = (): string => {
@@ -159,11 +184,8 @@ export function describeDeployment(kind: Kind, killAfter = 1): void {
     };
 
     async function expectSameEnd(disturbance: Disturbance): Promise<void> {
-      await start.restore();
-      rmSync(story.folder, { recursive: true });
-      cpSync(`${story.folder}-start`, story.folder, { recursive: true });
-
-      const { outcomes, disturbances } = await play(chain, story, disturbance);
+      await restoreStart();
+      const { outcomes, disturbances } = await play(chain, story, disturbance, undisturbed);
 
       expect(disturbances).to.be.above(0);
       expect(summarize(outcomes), readOutput().slice(-2_000)).to.deep.equal(summarize(undisturbed));
@@ -178,18 +200,13 @@ export function describeDeployment(kind: Kind, killAfter = 1): void {
     }
 
     before(async () => {
-      chain = await startUnsteadyChain();
-      story = await KINDS[kind](chain);
-      start = await chain.connection.networkHelpers.takeSnapshot();
-      cpSync(story.folder, `${story.folder}-start`, { recursive: true });
+      const site = await open();
+      ({ chain } = site);
+      story = await KINDS[kind](chain, site.pool);
+      restoreStart = await site.pool.save();
 
       undisturbed = (await play(chain, story, {})).outcomes;
       recordIfAsked(kind, undisturbed, readOutput());
-    });
-
-    after(async () => {
-      await chain.close();
-      for (const folder of [story.folder, `${story.folder}-start`]) rmSync(folder, { recursive: true });
     });
 
     it("sends the recorded transactions, and ends with the recorded files and exit codes", () => {
@@ -201,5 +218,25 @@ export function describeDeployment(kind: Kind, killAfter = 1): void {
 
     it("ends with the same chain and record if its last block is undone", () =>
       expectSameEnd({ undoesBlocks: true }));
+  });
+}
+
+/** @param kills By kind, how many transactions a run sends before it is killed. */
+export function describeInterruptions(kills: Partial<Record<Kind, number>>): void {
+  describe("The deployment", function () {
+    this.timeout(900_000);
+    let site: Site;
+    let restore: () => Promise<void>;
+
+    before(async () => {
+      const chain = await startUnsteadyChain();
+      site = { chain, pool: await anAavePool(chain.connection) };
+      restore = await site.pool.save();
+    });
+
+    after(() => Promise.all([site.chain.close(), site.pool.close()]));
+
+    for (const [kind, killAfter] of Object.entries(kills))
+      describeKind(kind as Kind, killAfter, () => restore().then(() => site));
   });
 }

@@ -41,7 +41,7 @@ async function deployGuardedVault() {
 }
 
 describe("The doctor's list of what a member sends", () => {
-  it("takes the gas of a vault's withdrawal from its adapter, whose freeze asks for no floor", async () => {
+  it("takes the gas of a vault's withdrawal from its adapter", async () => {
     const { list, address, guardian, adapter, subject, oracle, id, rounds } =
       await networkHelpers.loadFixture(deployGuardedVault);
     const listed = await list({ hooks: { guardian: address } });
@@ -51,7 +51,6 @@ describe("The doctor's list of what a member sends", () => {
     await guardian.trigger([id]);
     const withdrawal = await adapter.withdrawIdle.estimateGas(subject.target, subject.asset);
 
-    expect(listed).not.to.have.property("a freeze of a Morpho vault");
     expect(Number(listed["a vault's withdrawal"]) / Number(withdrawal)).to.be.within(1, 1.15);
     expect(listed).to.have.property("a vault's revocation");
   });

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { aFundedDao } from "../committee/jobs/governance/aWatchedDao.ts";
-import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
-import type { GateFolder } from "../fixtures/aGate.ts";
-import { GREEN } from "../fixtures/anExample.ts";
+import { aFundedDao } from "../../committee/jobs/governance/aWatchedDao.ts";
+import { aGateFolder, readRefusal } from "../../fixtures/aGate.ts";
+import type { GateFolder } from "../../fixtures/aGate.ts";
+import { GREEN } from "../../fixtures/anExample.ts";
 
 const QUORUMS = "needs 40,000 votes, an Elevated one 60,000, and a Strict one 80,000";
 

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { id } from "ethers";
 import { network } from "hardhat";
-import { DAO_PROPOSAL, aDaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
-import type { DaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
-import { GREEN } from "../fixtures/anExample.ts";
-import { CANCELLER_ROLE, PERIODS } from "../fixtures/anExistingDao.ts";
-import type { DaoKind } from "../fixtures/anExistingDao.ts";
-import { listGateCalls } from "../fixtures/deployCanceller.ts";
+import { DAO_PROPOSAL, aDaoWithAVault } from "../../fixtures/aDaoWithAVault.ts";
+import type { DaoWithAVault } from "../../fixtures/aDaoWithAVault.ts";
+import { GREEN } from "../../fixtures/anExample.ts";
+import { CANCELLER_ROLE, PERIODS } from "../../fixtures/anExistingDao.ts";
+import type { DaoKind } from "../../fixtures/anExistingDao.ts";
+import { listGateCalls } from "../../fixtures/deployCanceller.ts";
 
 const connection = await network.create();
 const { ethers } = connection;

@@ -4,12 +4,12 @@ import { expect } from "chai";
 import { AbiCoder, ZeroAddress, ZeroHash, id, toBeHex } from "ethers";
 import type { AddressLike } from "ethers";
 import { network } from "hardhat";
-import { serveRpc } from "../../scripts/local-chain/rpc.ts";
-import { openDeployment } from "../../scripts/deploy/targets/pool/open.ts";
-import { aDaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
-import type { DaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
-import { FILE } from "../fixtures/aTrial.ts";
-import { CANCELLER_ROLE, deployExistingDao } from "../fixtures/anExistingDao.ts";
+import { serveRpc } from "../../../scripts/local-chain/rpc.ts";
+import { openDeployment } from "../../../scripts/deploy/targets/pool/open.ts";
+import { aDaoWithAVault } from "../../fixtures/aDaoWithAVault.ts";
+import type { DaoWithAVault } from "../../fixtures/aDaoWithAVault.ts";
+import { FILE } from "../../fixtures/aTrial.ts";
+import { CANCELLER_ROLE, deployExistingDao } from "../../fixtures/anExistingDao.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers, provider } = connection;

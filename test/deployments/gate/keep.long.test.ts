@@ -1,17 +1,17 @@
 import { expect } from "chai";
 import { ZeroHash, concat, parseEther } from "ethers";
-import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
-import { compound } from "../../committee/proposals/chain/governors/compound.ts";
-import { aDaoWithAVault } from "../fixtures/aDaoWithAVault.ts";
-import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
-import { FILE } from "../fixtures/aTrial.ts";
-import { GREEN } from "../fixtures/anExample.ts";
-import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
-import { listGateCalls } from "../fixtures/deployCanceller.ts";
-import { DAY } from "../fixtures/deployGovernance.ts";
-import { CANCELLER_ROLE, PROPOSER_ROLE } from "../fixtures/deployGovernorOfKind.ts";
-import { aReplacing, useCodeOf } from "../fixtures/replacing.ts";
+import { compound } from "../../../committee/proposals/chain/governors/compound.ts";
+import { aDaoWithAVault } from "../../fixtures/aDaoWithAVault.ts";
+import { readRefusal } from "../../fixtures/aGate.ts";
+import { FILE } from "../../fixtures/aTrial.ts";
+import { PERIODS } from "../../fixtures/anExistingDao.ts";
+import { listGateCalls } from "../../fixtures/deployCanceller.ts";
+import { DAY } from "../../fixtures/deployGovernance.ts";
+import { CANCELLER_ROLE, PROPOSER_ROLE } from "../../fixtures/deployGovernorOfKind.ts";
+import { aPlace } from "../place.ts";
+import { usePlace } from "../stages.ts";
+import { aDraftedGate, switchOn } from "./gates.ts";
 
 /** A contract that answers every call with the governor's address, as a canceller answers `governor()`. */
 async function aLookalike({ networkHelpers }: NetworkConnection, governor: string): Promise<string> {
@@ -21,46 +21,25 @@ async function aLookalike({ networkHelpers }: NetworkConnection, governor: strin
   return address;
 }
 
-describe("deploy and check on a gate that is on", function () {
+async function aGatedPool(connection: NetworkConnection) {
+  const world = aPlace(connection, await aDaoWithAVault(connection, { version: "5", clock: "seconds" }));
+  world.setSection();
+  await world.deploy("deployer");
+  await world.voteThrough();
+  await world.executeProposal();
+
+  const removeSection = (): void => {
+    world.set({ canceller: undefined, scoreCondition: true });
+  };
+  return { ...world, old: await world.getCanceller(), removeSection };
+}
+
+describe("deploy and check on a pool's gate that is on", function () {
   this.timeout(600_000);
-  let close: () => Promise<void>;
+  const load = usePlace(aGatedPool);
 
-  afterEach(() => close());
-
-  async function aGatedPool(options: readonly string[] = []) {
-    const connection = await network.create();
-    const world = await aDaoWithAVault(connection, { version: "5", clock: "seconds" });
-    close = () => world.close();
-
-    world.setSection();
-    await world.deploy("deployer", options);
-    await world.voteThrough();
-    await world.sign();
-
-    const removeSection = (): void => {
-      world.edit((file) => Object.assign(file, { canceller: undefined, scoreCondition: true }));
-    };
-    return { connection, world, old: await world.getCanceller(), removeSection };
-  }
-
-  async function aSeatedGate(version: "venus" | "compound") {
-    const connection = await network.create();
-    const dao = await deployExistingDao(connection, { version, clock: "blocks" });
-    const gate = await aGateFolder(connection);
-    close = () => gate.close();
-    const enact = (): Promise<void> =>
-      dao.enact(gate.readProposal().actions, gate.readProposal().description);
-
-    await gate.draft(await dao.governor.getAddress());
-    await gate.deploy("deployer");
-    await enact();
-
-    const seat = await connection.ethers.getContractAt("GuardianSeat", gate.addressOf("GuardianSeat"));
-    return { connection, dao, gate, seat, enact };
-  }
-
-  it("keep a pool's canceller of release 0.9.0 in mind until the DAO has passed its replacement", async () => {
-    const { world, old, removeSection } = await aGatedPool(useCodeOf("0.9.0"));
+  it("keep the canceller in mind until the DAO has passed its replacement", async () => {
+    const { old, removeSection, ...world } = await load();
     const address = await old.getAddress();
     world.setSection({ replaces: [address] });
     await world.deploy("deployer");
@@ -69,29 +48,28 @@ describe("deploy and check on a gate that is on", function () {
     expect(await readRefusal(world.deploy("deployer"))).to.contain(`the canceller ${address} still holds`);
 
     world.setSection();
-    expect(await world.check()).to.match(GREEN);
+    await world.expectLive();
 
     world.setSection({ replaces: [address] });
     await world.deploy("deployer");
     await world.voteThrough();
-    expect(await world.check()).to.match(GREEN);
+    await world.expectLive();
   });
 
   it("move the exemption of a hook that is replaced to its successor", async () => {
-    const { connection, world, old } = await aGatedPool();
-    const { propose, executeProposal } = aReplacing(connection, world);
+    const { old, ...world } = await load();
     const guardian = world.addressOf("PauseGuardian");
 
-    await propose("PauseGuardian");
-    await executeProposal();
+    await world.appointSuccessors("PauseGuardian");
+    await world.executeProposal();
     await world.voteThrough();
 
-    expect(await world.check()).to.match(GREEN);
+    await world.expectLive();
     expect(await old.isExemptTarget(guardian)).to.equal(false);
   });
 
   it("let a pool's DAO move its gate to another governor, by the steps that they name", async () => {
-    const { connection, world, old, removeSection } = await aGatedPool();
+    const { connection, old, removeSection, ...world } = await load();
     const { dao } = world;
     const { token, timelock, governor } = dao;
     const args = [token, timelock, ...PERIODS.seconds, parseEther("1000"), 4, 0];
@@ -112,7 +90,7 @@ describe("deploy and check on a gate that is on", function () {
 
     await connection.networkHelpers.time.increase(60 * DAY);
     await world.deploy("deployer");
-    expect(await world.check()).to.match(GREEN);
+    await world.expectLive();
 
     world.setSection({ governor: next });
     await world.deploy("deployer");
@@ -120,8 +98,24 @@ describe("deploy and check on a gate that is on", function () {
     expect(world.listTitles()).to.include("Activate the canceller");
   });
 
+  it("name a proposer that only answers like a canceller", async () => {
+    const { connection, ...world } = await load();
+    const { timelock, governor } = world.dao;
+    const lookalike = await aLookalike(connection, await governor.getAddress());
+    const data = timelock.interface.encodeFunctionData("grantRole", [PROPOSER_ROLE, lookalike]);
+    await world.dao.enact([{ target: await timelock.getAddress(), data }]);
+
+    expect(await world.check()).to.contain(`${lookalike} also proposes`);
+  });
+});
+
+describe("deploy and check on a gate in a guardian's seat", function () {
+  this.timeout(600_000);
+  const load = usePlace(aDraftedGate({ version: "compound", clock: "blocks" }));
+
   it("name a stranger with a role in the GuardianSeat, also to a later deployment that would share it", async () => {
-    const { connection, dao, gate, seat } = await aSeatedGate("venus");
+    const { connection, dao, ...gate } = await load(switchOn);
+    const seat = await gate.readSeat();
     const { stranger, minnow } = dao;
     const target = await seat.getAddress();
     await dao.enact([
@@ -145,18 +139,9 @@ describe("deploy and check on a gate that is on", function () {
     );
   });
 
-  it("name a proposer that only answers like a canceller", async () => {
-    const { connection, world } = await aGatedPool();
-    const { timelock, governor } = world.dao;
-    const lookalike = await aLookalike(connection, await governor.getAddress());
-    const data = timelock.interface.encodeFunctionData("grantRole", [PROPOSER_ROLE, lookalike]);
-    await world.dao.enact([{ target: await timelock.getAddress(), data }]);
-
-    expect(await world.check()).to.contain(`${lookalike} also proposes`);
-  });
-
   it("name a holder in the seat that only answers like a canceller", async () => {
-    const { connection, dao, gate, seat } = await aSeatedGate("compound");
+    const { connection, dao, ...gate } = await load(switchOn);
+    const seat = await gate.readSeat();
     const lookalike = await aLookalike(connection, await dao.governor.getAddress());
     const data = seat.interface.encodeFunctionData("grantRole", [CANCELLER_ROLE, lookalike]);
     await dao.enact([{ target: await seat.getAddress(), data }]);
@@ -165,7 +150,8 @@ describe("deploy and check on a gate that is on", function () {
   });
 
   it("report a seat that expires, and write the proposal that renews it", async () => {
-    const { connection, dao, gate, seat, enact } = await aSeatedGate("compound");
+    const { connection, dao, enact, ...gate } = await load(switchOn);
+    const seat = await gate.readSeat();
     const end = BigInt((await connection.networkHelpers.time.latest()) + 30 * DAY);
     const holder = { account: await seat.getAddress(), expiration: end };
     await dao.enact([compound.seat!.give(await dao.governor.getAddress(), holder)]);
@@ -174,6 +160,6 @@ describe("deploy and check on a gate that is on", function () {
 
     await gate.deploy("deployer");
     await enact();
-    expect(await gate.check()).to.match(GREEN);
+    await gate.expectLive();
   });
 });

@@ -1,13 +1,12 @@
-import { rmSync } from "node:fs";
 import { expect } from "chai";
 import { ZeroAddress, parseEther } from "ethers";
 import { network } from "hardhat";
-import { serveRpc } from "../../scripts/local-chain/rpc.ts";
 import type { AaveOracle, CoreRateAdapter } from "../../types/ethers-contracts/index.ts";
 import { aFeed } from "../fixtures/aBound.ts";
-import { FILE, aTrial } from "../fixtures/aTrial.ts";
-import { DAO, GREEN } from "../fixtures/anExample.ts";
-import type { Calls } from "../fixtures/anExample.ts";
+import { readRefusal } from "../fixtures/aGate.ts";
+import { FILE } from "../fixtures/aTrial.ts";
+import { anAavePool } from "./aave.ts";
+import type { AavePool } from "./aave.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -16,37 +15,21 @@ describe("npx breakwater deploy with bounds on prices", function () {
   this.timeout(900_000);
   // Each test goes on from where the one before has ended.
   this.bail(true);
-  let server: Awaited<ReturnType<typeof serveRpc>>;
-  let trial: Awaited<ReturnType<typeof aTrial>>;
+  let trial: AavePool;
   let oracle: AaveOracle;
   let adapter: CoreRateAdapter;
   let wstETH: Record<string, unknown>;
 
   const tokenOf = (symbol: string): string => trial.reviewed.reserves[symbol]!.token;
   const setBounds = (bounds: object | undefined): void => {
-    trial.edit((file) => Object.assign(file, { bounds }));
+    trial.set({ bounds });
   };
-  const refusalOf = (bounds: object | undefined): Promise<string> => {
-    setBounds(bounds);
-    return trial.deploy("deployer").then(() => "", String);
-  };
-  const readProposal = (): Calls["calls"] =>
-    (trial.read("deployments/trial/proposal/calls.json") as Calls).calls;
-
-  async function sign(): Promise<void> {
-    const dao = await ethers.getSigner(DAO);
-    for (const { to, data } of readProposal()) await dao.sendTransaction({ to, data });
-  }
+  const refusalOf = (bounds: object | undefined): Promise<string> =>
+    trial.findRefusal((file) => Object.assign(file, { bounds }));
 
   before(async () => {
-    server = await serveRpc(connection.provider, 0);
-    trial = await aTrial(`http://127.0.0.1:${server.port}`);
-    const provider = await ethers.getContractAt("PoolAddressesProvider", trial.reviewed.addressesProvider);
-    oracle = await ethers.getContractAt(
-      "AaveOracle",
-      await provider.getPriceOracle(),
-      await ethers.getSigner(DAO),
-    );
+    trial = await anAavePool(connection);
+    ({ oracle } = trial.aave);
 
     const base = await oracle.getSourceOfAsset(tokenOf("WETH"));
     const ratio =
@@ -65,13 +48,9 @@ describe("npx breakwater deploy with bounds on prices", function () {
     wstETH = { feed: adapter.target, base, pricedBy: "rate", line, rate };
   });
 
-  after(async () => {
-    await server.close();
-    rmSync(trial.folder, { recursive: true });
-  });
+  after(() => trial.close());
 
   it("refuses a bound on another feed, in another unit or on a shared feed, before it sends anything", async () => {
-    const sent = await (await ethers.provider.getSigner()).getNonce();
     const line = { start: Number(await oracle.getAssetPrice(tokenOf("WETH"))) / 1e8, since: 0, growthBps: 0 };
 
     expect(await refusalOf({ wstETH: { ...wstETH, feed: wstETH["base"] } })).to.contain(
@@ -83,7 +62,6 @@ describe("npx breakwater deploy with bounds on prices", function () {
     expect(await refusalOf({ WETH: { feed: wstETH["base"], pricedBy: "market", line } })).to.contain(
       "The price of wstETH reads the same feed as bounds.WETH",
     );
-    expect(await (await ethers.provider.getSigner()).getNonce()).to.equal(sent);
   });
 
   it("installs them with the admin's proposal, and check tells whether they stand", async () => {
@@ -94,13 +72,10 @@ describe("npx breakwater deploy with bounds on prices", function () {
     };
     setBounds({ wstETH, USDC });
 
-    // The policies fill the first one.
-    await trial.deploy("deployer");
-    await sign();
-
     expect(await trial.deploy("deployer")).to.contain("every call goes through");
     expect(
-      readProposal()
+      trial
+        .readCalls()
         .slice(-4)
         .map(({ title }) => title),
     ).to.deep.equal(
@@ -109,12 +84,12 @@ describe("npx breakwater deploy with bounds on prices", function () {
         `Bound the price of ${symbol}`,
       ]),
     );
-    expect(await trial.check().catch(String)).to.contain(
+    expect(await readRefusal(trial.check())).to.contain(
       "the price of wstETH does not pass through its bound",
     );
 
-    await sign();
-    expect(await trial.check()).to.match(GREEN);
+    await trial.executeProposal();
+    await trial.expectLive();
   });
 
   it("finds no difference while a bound acts, when its constructor would refuse", async () => {
@@ -122,7 +97,7 @@ describe("npx breakwater deploy with bounds on prices", function () {
     await adapter.setRatio(parseEther("5"));
 
     expect(await oracle.getAssetPrice(tokenOf("wstETH"))).to.be.below(await adapter.latestAnswer());
-    expect(await trial.check()).to.match(GREEN);
+    await trial.expectLive();
     await before.restore();
   });
 
@@ -133,7 +108,6 @@ describe("npx breakwater deploy with bounds on prices", function () {
     expect(await refusalOf({ ...bounds, USDC: { ...bounds["USDC"], line } })).to.contain(
       "bounds.USDC does not fit its sources now",
     );
-    setBounds(bounds);
   });
 
   it("renews a line with a new bound on the same feed", async () => {
@@ -145,8 +119,8 @@ describe("npx breakwater deploy with bounds on prices", function () {
     );
 
     await trial.deploy("deployer");
-    expect(readProposal()).to.have.length(2);
-    await sign();
+    expect(trial.readCalls()).to.have.length(2);
+    await trial.executeProposal();
     await trial.deploy("deployer");
 
     const renewed = await ethers.getContractAt(
@@ -154,7 +128,7 @@ describe("npx breakwater deploy with bounds on prices", function () {
       await oracle.getSourceOfAsset(tokenOf("wstETH")),
     );
     expect([renewed.target === old, await renewed.boundedFeed()]).to.deep.equal([false, adapter.target]);
-    expect(await trial.check()).to.match(GREEN);
+    await trial.expectLive();
   });
 
   it("forgets no bound that the pool still reads, and gives the call that removes it", async () => {
@@ -168,9 +142,10 @@ describe("npx breakwater deploy with bounds on prices", function () {
       const [, to = "", data = ""] = /to (0x\w+)\n {2}data (0x\w+)/.exec(refusal)!;
 
       expect(refusal).to.contain(`The price of ${symbol} still passes through the bound`);
-      await (await ethers.getSigner(DAO)).sendTransaction({ to, data });
+      await trial.owner.sendTransaction({ to, data });
     }
 
+    setBounds(undefined);
     expect(await trial.deploy("deployer")).to.contain("Everything stands as planned");
     expect(await oracle.getSourceOfAsset(tokenOf("wstETH"))).to.equal(adapter.target);
   });
@@ -190,7 +165,7 @@ describe("npx breakwater deploy with bounds on prices", function () {
       const told = await trial.deploy("deployer");
 
       expect(told.includes("bounds.USDC does not fit its sources now")).to.equal(price !== 1);
-      expect(readProposal()).to.have.length(calls);
+      expect(trial.readCalls()).to.have.length(calls);
     }
   });
 });

@@ -3,18 +3,18 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { id } from "ethers";
 import { network } from "hardhat";
-import { RULES_HASH } from "../../committee/proposals/rules-hash.ts";
-import { openChain } from "../../scripts/planning/chain.ts";
-import { ensureCreate2Factory } from "../../scripts/planning/create2-factory.ts";
-import { Plan } from "../../scripts/planning/plan.ts";
-import { readExistingDao } from "../../scripts/deploy/targets/gate/dao/check-governor.ts";
-import { findDefaultRounds } from "../../scripts/deploy/targets/gate/score-window.ts";
-import { GATE_RECORD, aGateFolder, readRefusal } from "../fixtures/aGate.ts";
-import type { GateFile, GateFolder } from "../fixtures/aGate.ts";
-import { FILE, SIGNERS } from "../fixtures/aTrial.ts";
-import { GREEN } from "../fixtures/anExample.ts";
-import { deployExistingDao } from "../fixtures/anExistingDao.ts";
-import type { ExistingDao } from "../fixtures/anExistingDao.ts";
+import { RULES_HASH } from "../../../committee/proposals/rules-hash.ts";
+import { openChain } from "../../../scripts/planning/chain.ts";
+import { ensureCreate2Factory } from "../../../scripts/planning/create2-factory.ts";
+import { Plan } from "../../../scripts/planning/plan.ts";
+import { readExistingDao } from "../../../scripts/deploy/targets/gate/dao/check-governor.ts";
+import { findDefaultRounds } from "../../../scripts/deploy/targets/gate/score-window.ts";
+import { GATE_RECORD, aGateFolder, readRefusal } from "../../fixtures/aGate.ts";
+import type { GateFile, GateFolder } from "../../fixtures/aGate.ts";
+import { FILE, SIGNERS } from "../../fixtures/aTrial.ts";
+import { GREEN } from "../../fixtures/anExample.ts";
+import { deployExistingDao } from "../../fixtures/anExistingDao.ts";
+import type { ExistingDao } from "../../fixtures/anExistingDao.ts";
 
 const connection = await network.create();
 const { ethers } = connection;
@@ -131,21 +131,6 @@ describe("A gate without a lending pool", function () {
     expect(await findRefusal((file) => (file.canceller.governor = otherGovernor))).to.contain(
       "is not the admin",
     );
-  });
-
-  it("replaces its canceller, and keeps its committee", async () => {
-    const [replaced, committee] = ["RiskCanceller", "Committee"].map(gate.addressOf);
-    gate.edit((file) => {
-      file.replaces = [replaced!];
-      file.canceller.limits["quorumBps"] = 250_00;
-    });
-
-    expect(await gate.deploy("deployer")).to.contain("1 of 5 transactions are open");
-    expect(gate.addressOf("RiskCanceller")).to.not.equal(replaced);
-    expect(gate.addressOf("Committee")).to.equal(committee);
-
-    await enact();
-    expect(await gate.check()).to.match(GREEN);
   });
 
   it("does not say that nothing is left while a member is suspended", async () => {

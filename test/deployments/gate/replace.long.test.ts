@@ -1,99 +1,89 @@
 import { expect } from "chai";
 import type { Result } from "ethers";
-import { network } from "hardhat";
-import { GATED_CALL } from "../fixtures/aDaoWithCanceller.ts";
-import { aGateFolder, readRefusal } from "../fixtures/aGate.ts";
-import type { GateFile, GateFolder } from "../fixtures/aGate.ts";
-import { FILE } from "../fixtures/aTrial.ts";
-import { GREEN } from "../fixtures/anExample.ts";
-import { PERIODS, deployExistingDao } from "../fixtures/anExistingDao.ts";
-import type { DaoKind } from "../fixtures/anExistingDao.ts";
-import { encodeSeating, listGateCalls } from "../fixtures/deployCanceller.ts";
-import { withHash } from "../fixtures/deployGovernance.ts";
-import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
-import { useCodeOf } from "../fixtures/replacing.ts";
+import { GATED_CALL } from "../../fixtures/aDaoWithCanceller.ts";
+import { readRefusal } from "../../fixtures/aGate.ts";
+import type { GateFile } from "../../fixtures/aGate.ts";
+import { FILE } from "../../fixtures/aTrial.ts";
+import { GREEN } from "../../fixtures/anExample.ts";
+import { PERIODS } from "../../fixtures/anExistingDao.ts";
+import { encodeSeating, listGateCalls } from "../../fixtures/deployCanceller.ts";
+import { withHash } from "../../fixtures/deployGovernance.ts";
+import { withCodeOf } from "../../fixtures/releasedCode.ts";
+import { usePlace } from "../stages.ts";
+import { aDraftedGate, switchOn } from "./gates.ts";
+import type { DraftedGate } from "./gates.ts";
 
-describe("npx breakwater deploy with a canceller in replaces", function () {
-  this.timeout(600_000);
-  let gate: GateFolder;
+const DAO_CALLS = "deployments/trial/dao-proposal/calls.json";
 
-  afterEach(() => gate.close());
+/** An active gate, and a drain that has missed its raised quorum and waits unqueued. */
+async function meetDrain(gate: DraftedGate) {
+  const { dao } = gate;
+  const { old } = await switchOn(gate);
 
-  /** An active gate, and a drain that has missed its raised quorum and waits unqueued. */
-  async function setUp(kind: DaoKind, options: readonly string[] = []) {
-    const connection = await network.create();
-    const dao = await deployExistingDao(connection, kind);
-    gate = await aGateFolder(connection);
-    const enact = (): Promise<void> =>
-      dao.enact(gate.readProposal().actions, gate.readProposal().description);
-    const readCanceller = () =>
-      connection.ethers.getContractAt(
-        "RiskCanceller",
-        gate.addressOf(hasSeat(kind) ? "SeatCanceller" : "RiskCanceller"),
-      );
+  const drain = await dao.propose([GATED_CALL]);
+  await dao.untilVote(drain);
+  await dao.vote(drain, dao.proposer);
+  await dao.untilDecided(drain);
 
-    await gate.draft(await dao.governor.getAddress());
-    await gate.deploy("deployer", options);
-    await enact();
-    const old = await readCanceller();
+  const replace = (): void => {
+    gate.set({ replaces: [old.target] });
+  };
+  return { old, drain, replace };
+}
 
-    const drain = await dao.propose([GATED_CALL]);
-    await dao.untilVote(drain);
-    await dao.vote(drain, dao.proposer);
-    await dao.untilDecided(drain);
+for (const version of ["4.5", "venus"] as const)
+  describe(`An earlier release's canceller on the governor ${version}`, function () {
+    this.timeout(600_000);
+    const load = usePlace(aDraftedGate({ version, clock: "blocks" }));
 
-    const replace = (): void => {
-      gate.edit((file) => Object.assign(file, { replaces: [old.target] }));
-    };
-    return { connection, dao, old, drain, enact, readCanceller, replace };
-  }
+    it("is recognised if it is of 0.9.0, is retired for its successor, and still cancels its drain", async () => {
+      const gate = await load();
+      const { old, drain, replace } = await withCodeOf("0.9.0", () => meetDrain(gate));
+      const address = await old.getAddress();
+      await gate.expectLive();
+      expect(await gate.deploy("deployer")).to.contain("Nothing is left");
 
-  for (const version of ["4.5", "venus"] as const)
-    it(`retires the old canceller, which still cancels its drain, on ${version}`, async () => {
-      const { old, drain, enact, readCanceller, replace } = await setUp({ version, clock: "blocks" });
       gate.edit((file) => (file.canceller.limits["quorumBps"] = 400_00));
       expect(await readRefusal(gate.deploy("deployer"))).to.contain(
-        `add "${await old.getAddress()}" to the list "replaces"`,
+        `add "${address}" to the list "replaces"`,
       );
 
+      const committee = gate.readAddress("Committee");
       replace();
-      expect(await gate.deploy("deployer")).not.to.contain("also proposes");
-      expect(gate.readProposal().titles.at(-1)).to.equal(`Retire the canceller ${await old.getAddress()}`);
-      await enact();
+      expect(await gate.deploy("deployer"))
+        .to.match(/\b1 of \d transactions are open/)
+        .and.not.contain("also proposes");
+      expect(gate.readAddress("Committee")).to.equal(committee);
+      expect(gate.readProposal().titles.at(-1)).to.equal(`Retire the canceller ${address}`);
+      expect(await gate.run("review", DAO_CALLS, "--governor", gate.governor)).to.contain(
+        "it keeps gating earlier proposals",
+      );
 
-      expect(await gate.check()).to.match(GREEN);
-      expect((await (await readCanceller()).riskLimits()).quorumBps).to.equal(400_00);
+      await gate.enact();
+      await gate.expectLive();
+      expect((await (await gate.readCanceller()).riskLimits()).quorumBps).to.equal(400_00);
       await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
     });
 
-  it("recognises a gate of 0.9.0 in check, review and replaces, whatever has changed since", async () => {
-    const { dao, old, enact, replace } = await setUp(
-      { version: "venus", clock: "blocks" },
-      useCodeOf("0.9.0"),
-    );
-    expect(await gate.check()).to.match(GREEN);
-    expect(await gate.deploy("deployer")).to.contain("Nothing is left");
+    it("is refused if it is of 0.8.0, and no second gate is installed beside it", async () => {
+      const gate = await load();
+      await withCodeOf("0.8.0", () => switchOn(gate));
+      expect(await readRefusal(gate.check())).to.contain("is older than release 0.9.0");
 
-    replace();
-    await gate.deploy("deployer");
-    gate.write("retire.json", {
-      targets: [old.target],
-      values: ["0"],
-      calldatas: [old.interface.encodeFunctionData("retire")],
-      description: "# Retire the old canceller",
+      gate.write("second.json", gate.read(FILE));
+      expect(await readRefusal(gate.run("deploy", "--parameters", "second.json"))).to.contain(
+        "gates this governor already",
+      );
     });
-    const governor = await dao.governor.getAddress();
-    expect(await gate.run("review", "retire.json", "--governor", governor)).to.contain(
-      "it keeps gating earlier proposals",
-    );
-
-    await enact();
-    expect(await gate.check()).to.match(GREEN);
-    expect(gate.addressOf("SeatCanceller")).not.to.equal(old.target);
   });
 
+describe("npx breakwater deploy with a canceller in replaces", function () {
+  this.timeout(600_000);
+  const load = usePlace(aDraftedGate({ version: "5", clock: "seconds" }));
+
   it("lets the chain decide which canceller stands, whichever replacement is written, withdrawn or passed", async () => {
-    const { connection, dao, old } = await setUp({ version: "5", clock: "seconds" });
+    const gate = await load(meetDrain);
+    const { connection, dao, old } = gate;
     const oldLimit = Number((await old.riskLimits()).quorumBps);
     const created = new Set([await old.getAddress()]);
 
@@ -142,13 +132,14 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
   });
 
   it("is reviewed as no end of the gate, and a weakening of the waiting successor is Strict", async () => {
-    const { connection, dao, old, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
-    const governor = await dao.governor.getAddress();
+    const gate = await load(meetDrain);
+    const { connection, dao, old, readCanceller, replace } = gate;
+    const { governor } = gate;
     await connection.networkHelpers.mine(7_300);
     replace();
     await gate.deploy("deployer");
 
-    expect(await gate.run("review", "deployments/trial/dao-proposal/calls.json", "--governor", governor))
+    expect(await gate.run("review", DAO_CALLS, "--governor", governor))
       .to.contain("it keeps gating earlier proposals")
       .and.not.contain("Changes the treasury");
 
@@ -170,7 +161,8 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
   });
 
   it("prints a record for each canceller that exempts a proposal, after which none of them can cancel it", async () => {
-    const { dao, old, enact, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
+    const gate = await load(meetDrain);
+    const { dao, old, enact, readCanceller, replace } = gate;
     replace();
     await gate.deploy("deployer");
     await enact();
@@ -181,12 +173,7 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
     const operation = (await dao.timelock.queryFilter(dao.timelock.filters.CallScheduled())).at(-1)!.args.id;
     for (const canceller of [old, next]) await canceller.cancelById.staticCall(retirement.id, operation);
 
-    const said = await gate.run(
-      "review",
-      "--governor",
-      await dao.governor.getAddress(),
-      String(retirement.id),
-    );
+    const said = await gate.run("review", "--governor", gate.governor, String(retirement.id));
     for (const [, to, data] of said.matchAll(/to\s+(0x[0-9a-f]{40}),\s+data\s+(0x[0-9a-f]+)/g))
       await dao.stranger.sendTransaction({ to: to!, data: data! });
 
@@ -198,7 +185,8 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
   });
 
   it("refuses a successor while a canceller that the file does not name would go on gating", async () => {
-    const { dao, old, enact, readCanceller, replace } = await setUp({ version: "5", clock: "seconds" });
+    const gate = await load(meetDrain);
+    const { dao, old, enact, readCanceller, replace } = gate;
     replace();
     await gate.deploy("deployer");
     await enact();
@@ -212,18 +200,22 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
       `${await old.getAddress()} gates this governor already`,
     );
   });
+});
+
+describe("npx breakwater deploy with a canceller in a guardian's seat", function () {
+  this.timeout(600_000);
+  const load = usePlace(aDraftedGate({ version: "compound", clock: "blocks" }));
 
   it("refuses a second deployment while the first gates a vote, and then lets it share the guardian's seat", async () => {
-    const { connection, dao, old, drain } = await setUp({ version: "compound", clock: "blocks" });
+    const gate = await load(meetDrain);
+    const { connection, dao, old, drain } = gate;
     const deploySecond = (): Promise<string> =>
       gate.run("deploy", "--parameters", "second.json", "--key", "file://deployer.key", "--send");
     const file = gate.read(FILE) as GateFile;
     gate.write("second.json", { ...file, replaces: [old.target] });
 
     const refusal = `${await old.getAddress()} gates this governor already, with the scores of another deployment`;
-    expect(await readRefusal(gate.run("draft", "--governor", await dao.governor.getAddress()))).to.contain(
-      refusal,
-    );
+    expect(await readRefusal(gate.run("draft", "--governor", gate.governor))).to.contain(refusal);
     await dao.enact((await listGateCalls(dao, old)).retire);
     await dao.advanceTo((await old.gatedUntil()) + 1n);
     expect(await readRefusal(deploySecond())).to.contain(refusal);
@@ -237,13 +229,14 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
 
     expect(await gate.run("check", "--parameters", "second.json")).to.match(GREEN);
     expect(await readRefusal(gate.deploy("deployer"))).to.contain("gates this governor already");
-    const seat = await connection.ethers.getContractAt("GuardianSeat", gate.addressOf("GuardianSeat"));
+    const seat = await gate.readSeat();
     expect([await seat.isHeld(), await seat.guardian()]).to.deep.equal([true, dao.guardian.address]);
     await expect(old.cancel(drain.id, ...withHash(drain.call))).to.emit(old, "ProposalCancelled");
   });
 
   it("leaves the old canceller off, and the time without a gate free, if the DAO takes its seat back meanwhile", async () => {
-    const { dao, old, enact, readCanceller, replace } = await setUp({ version: "compound", clock: "blocks" });
+    const gate = await load(meetDrain);
+    const { dao, old, enact, readCanceller, replace } = gate;
     replace();
     await gate.deploy("deployer");
 
@@ -252,7 +245,7 @@ describe("npx breakwater deploy with a canceller in replaces", function () {
     await gate.deploy("deployer");
     await enact();
 
-    expect(await gate.check()).to.match(GREEN);
+    await gate.expectLive();
     expect([await old.isActive(), await (await readCanceller()).isGated(free.id)]).to.deep.equal([
       false,
       false,
