@@ -12,12 +12,13 @@ import { call } from "../committee/proposals/aProposal.ts";
 import { GATED_CALL, describeKind } from "../fixtures/aDaoWithCanceller.ts";
 import { aGateFolder } from "../fixtures/aGate.ts";
 import type { GateFolder } from "../fixtures/aGate.ts";
-import { SIGNERS } from "../fixtures/aTrial.ts";
+import { FILE } from "../fixtures/aTrial.ts";
 import { GREEN } from "../fixtures/anExample.ts";
 import { EVERY_KIND, deployExistingDao } from "../fixtures/anExistingDao.ts";
 import type { DaoKind, DaoProposal, ExistingDao } from "../fixtures/anExistingDao.ts";
 import { STATE } from "../fixtures/deployGovernance.ts";
 import { hasSeat, isBravo } from "../fixtures/deployGovernorOfKind.ts";
+import { anExampleOnVaultV2 } from "../fixtures/examplesOnProtocols.ts";
 import { aReviewer, addressOf } from "../scripts/proposals/aReviewer.ts";
 
 type Forms = Readonly<Record<"propose" | "queue" | "execute", string | null>>;
@@ -125,10 +126,16 @@ for (const kind of KINDS)
     });
 
     it("of deploy is executed by the timelock that owns the pool", async () => {
-      await setUp(await network.create());
-      const roles = ["--owner", await dao.timelock.getAddress(), "--signers", SIGNERS.join()];
+      const connection = await network.create();
+      await setUp(connection);
+      const { world, example } = await anExampleOnVaultV2(connection);
 
-      await place.run("market", "--key", "file://deployer.key", ...roles);
+      // The vault's owner is an immutable, so the vault takes the code of one that the timelock owns.
+      const owned = await connection.ethers.deployContract("VaultV2Double", [dao.timelock, world.usdc]);
+      await connection.networkHelpers.setCode(world.address, (await owned.getDeployedCode())!);
+      place.write(FILE, example.read(FILE));
+      await example.close();
+
       await place.deploy("deployer");
       await enact("deployments/trial/proposal/calls.json", "every call goes through");
     });

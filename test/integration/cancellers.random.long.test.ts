@@ -17,11 +17,10 @@ import type { Action } from "../fixtures/deployGovernance.ts";
 import { hasSeat } from "../fixtures/deployGovernorOfKind.ts";
 
 const STEPS = 16;
+/** One governor for each kind of canceller. */
 const RUNS: readonly (readonly [seed: number, kind: DaoKind])[] = [
   [1, { version: "5", clock: "seconds" }],
-  [2, { version: "4.5", clock: "blocks" }],
   [3, { version: "compound", clock: "blocks" }],
-  [4, { version: "venus", clock: "blocks" }],
 ];
 
 type Subject = Awaited<ReturnType<typeof openSubject>>;
