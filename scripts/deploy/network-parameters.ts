@@ -14,7 +14,7 @@ import { listOfRules } from "../../committee/jobs/tripwires/own-rules/rule.ts";
 import { rulesSchema, sourcesSchema } from "../../committee/jobs/tripwires/settings.ts";
 import { cancellerSchema, findCancellerProblems } from "./schemas/canceller.ts";
 import { MARKET_KINDS, MARKET_SHAPE } from "../protocols/table.ts";
-import { addressSchema as address } from "../planning/schemas/address.ts";
+import { addressSchema as address } from "../planning/listings.ts";
 import type { MarketInput, ModelInput } from "../planning/core.ts";
 import { governanceProblems, governanceSchema } from "./schemas/governance.ts";
 import { ownProtocolSchema } from "./schemas/own-protocol.ts";

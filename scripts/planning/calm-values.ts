@@ -1,6 +1,6 @@
 // A file states the values of a calm market. A value that the hooks have cut for a while is no reason to correct it.
 import type { CollateralSteward } from "../../types/ethers-contracts/index.ts";
-import { DeployError } from "./chain.ts";
+import { DeployError } from "./errors.ts";
 import type { MarketParameters } from "./parameters.ts";
 import type { ReserveTerms } from "./schemas/policies.ts";
 import type { CollateralMarket } from "./markets.ts";

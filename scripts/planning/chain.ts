@@ -14,20 +14,13 @@ import { askChainId, openRpc } from "../../committee/commands/open-rpc.ts";
 import { systemClock } from "../../committee/lib/clock.ts";
 import type { Clock } from "../../committee/lib/clock.ts";
 import { lowerHex } from "../../committee/lib/hex.ts";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { RemoteKey, addressOfKey } from "../../committee/lib/keys/keys.ts";
 import type { Key } from "../../committee/lib/keys/keys.ts";
 import { KeyError, loadSigningKey } from "../../committee/lib/keys/keystore.ts";
 import type { EventArchive } from "../events/archive.ts";
 import type { SearchBudget } from "../events/budget.ts";
+import { DeployError } from "./errors.ts";
 import type { Sender } from "./plan.ts";
-
-/** The deployment cannot go on; the message says why, and the way out. */
-export class DeployError extends BreakwaterError<"DEPLOY_REFUSED"> {
-  constructor(message: string, cause?: unknown) {
-    super("DEPLOY_REFUSED", message, {}, cause);
-  }
-}
 
 /** The key that `--key` and `--password-file` name. */
 export async function readKey(uri: string, passwordFile: string | undefined): Promise<SigningKey> {

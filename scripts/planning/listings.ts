@@ -5,15 +5,19 @@ import type { Hex } from "../../committee/lib/hex.ts";
 import { tokenAbi } from "../../committee/lib/token.ts";
 import { MARKET_KIND } from "../../committee/chain/roster.ts";
 import type { Ask } from "../../committee/proposals/chain/governors/governor.ts";
-import { DeployError } from "./chain.ts";
+import { DeployError } from "./errors.ts";
 import type { CollateralMarket } from "./markets.ts";
 import { ParametersError } from "./parameters.ts";
 import type { AddressBySymbol, MarketParameters } from "./parameters.ts";
 import { stepOf } from "./plan.ts";
 import type { Call, Plan, Step } from "./plan.ts";
 import type { GuardianParameters } from "./schemas/policies.ts";
+import { address as anyAddress } from "../../committee/lib/schema.ts";
 
 // What the protocols have in common: reading what a market lists, and comparing that with the parameters.
+
+/** With its checksum, as a plan has addresses. */
+export const addressSchema = anyAddress.transform(getAddress);
 
 /** What the parameters say of a market. */
 export interface Reviewed {

@@ -2,7 +2,7 @@
 import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
 import { boundAbi } from "../../../committee/lib/abi.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { addressFrom } from "../../planning/listings.ts";
 import { listSharers } from "../../protocols/shared-feeds.ts";
 import { pinBlock } from "../targets/gate/dao/reader.ts";

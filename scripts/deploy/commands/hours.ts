@@ -1,6 +1,7 @@
 import { computeAddress, formatUnits, ZeroAddress } from "ethers";
 import { io } from "../../../committee/lib/command-line/io.ts";
-import { DeployError, createSender, readKey } from "../../planning/chain.ts";
+import { createSender, readKey } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { isLocal } from "../engine/finality.ts";
 import type { hoursCommand, InputOf } from "./options.ts";
 import { openDeployment } from "../targets/pool/open.ts";

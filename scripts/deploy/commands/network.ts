@@ -2,7 +2,8 @@
 import { SigningKey } from "ethers";
 import type { HttpNetworkConfig } from "hardhat/types/config";
 import { messageOf } from "../../../committee/lib/errors.ts";
-import { DeployError, openChain } from "../../planning/chain.ts";
+import { openChain } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 
 async function findNetwork(name: string): Promise<HttpNetworkConfig> {
   const { config } = await import("hardhat");

@@ -7,7 +7,7 @@ import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { deleveragerPolicyAbi, rebalancerAbi } from "../../../committee/lib/abi.ts";
 import { EventArchive } from "../../events/archive.ts";
 import { PROMPT_REQUESTS, SearchBudget } from "../../events/budget.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import type { Chain, DeploymentEvents } from "../../planning/chain.ts";
 
 export interface EventSource {

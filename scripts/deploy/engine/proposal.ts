@@ -11,7 +11,7 @@ import { tokenAbi } from "../../../committee/lib/token.ts";
 import { describePolicy } from "./policy-words.ts";
 import type { PolicyAsset } from "./policy-words.ts";
 import { answerOf, orNull } from "../../planning/listings.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import type { Chain } from "../../planning/chain.ts";
 import { findGovernorOf, readForms } from "./governor-calldata.ts";
 import type { Forms } from "./governor-calldata.ts";

@@ -2,7 +2,8 @@
 import type { Signer } from "ethers";
 import type { Key } from "../../../committee/lib/keys/keys.ts";
 import { print } from "../../command-line/terminal.ts";
-import { DeployError, createSender } from "../../planning/chain.ts";
+import { createSender } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { isLocal, readFinalBlock, waitForFinality } from "./finality.ts";
 import { ensureCreate2Factory } from "../../planning/create2-factory.ts";
 import { KeySigner } from "../../planning/key-signer.ts";

@@ -2,7 +2,7 @@ import { ZeroAddress, parseEther, toQuantity } from "ethers";
 import type { BrowserProvider, Provider } from "ethers";
 import { MULTICALL } from "../../../committee/chain/multicall.ts";
 import { readArtifact } from "../../planning/artifacts.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { Plan } from "../../planning/plan.ts";
 import type { Step } from "../../planning/plan.ts";
 

@@ -7,7 +7,7 @@ import { MARKET_KIND } from "../../../committee/chain/roster.ts";
 import { aggregatorAbi, DEEPEST, innerFeedsOf } from "../../../committee/chain/feeds/feed.ts";
 import { requireRatios } from "../../planning/calm-values.ts";
 import { AAVE } from "./roles.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import type { BreakwaterInput } from "../../planning/core.ts";
 import { answerOf, newestAnswer } from "../../planning/listings.ts";
 import type { CollateralMarket } from "../../planning/markets.ts";

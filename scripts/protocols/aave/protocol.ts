@@ -1,4 +1,4 @@
-import { addressSchema } from "../../planning/schemas/address.ts";
+import { addressSchema } from "../../planning/listings.ts";
 import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
 

@@ -2,7 +2,7 @@ import { ZeroAddress, isError } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
 import type { Call } from "../../../committee/lib/calls.ts";
 import { providerAbi } from "../../../committee/pool/aave/abi.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { answerOf } from "../../planning/listings.ts";
 import { guardiansIn } from "../../planning/schemas/policies.ts";
 import type { DeploymentParameters } from "../../planning/parameters.ts";

@@ -1,7 +1,7 @@
 import { getAddress, ZeroAddress, keccak256 } from "ethers";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { requireRatios } from "../../planning/calm-values.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { differencesOf } from "../../planning/differences.ts";
 import { requireNoHold } from "../../planning/holds.ts";
 import type { CoreContracts } from "../../planning/core.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { addressSchema as address } from "../../planning/schemas/address.ts";
+import { addressSchema as address } from "../../planning/listings.ts";
 import type { LendingProtocol } from "../protocol.ts";
 import type { CometAddresses } from "./deploy.ts";
 
@@ -11,7 +11,13 @@ const schema = z.strictObject({
 });
 
 export const comet: LendingProtocol<{ comet: CometAddresses }> = {
-  markets: { comet: { schema, open: async (...given) => (await import("./deploy.ts")).onComet(...given) } },
+  markets: {
+    comet: {
+      schema,
+      open: async (reader, addresses, reviewed) =>
+        (await import("./deploy.ts")).onComet(reader, addresses, reviewed),
+    },
+  },
   draft: async (...given) => (await import("./draft.ts")).readCometMarket(...given),
   openLender: async (...given) => (await import("./drills.ts")).openComet(...given),
   undoGrant: async (...given) => (await import("./undo-grant.ts")).undoCometGrant(...given),

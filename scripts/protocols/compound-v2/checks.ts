@@ -3,7 +3,7 @@ import { formatUnits } from "ethers";
 import { MARKET_KIND } from "../../../committee/chain/roster.ts";
 import { Abi } from "../../../committee/lib/calls.ts";
 import { ACTION, comptrollerAbi, venusAbi, WAD } from "../../../committee/pool/compound-v2/abi.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { chooseCappedMarket, describeListedMarket, listMarketsOf, MARKET, NATIVE } from "./pool.ts";
 import type { Pool } from "./pool.ts";
 import { answerOf, checkDecimals, checkPrice, MOST_APART, newestAnswer } from "../../planning/listings.ts";

@@ -1,6 +1,6 @@
 import { ZeroAddress } from "ethers";
 import type { BaseContract } from "ethers";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import type { Chain } from "../../planning/chain.ts";
 import { checkMarkets, describeUnpausable, listAdvice, listNotices } from "./checks.ts";
 import { chooseCappedMarket, listMarketsOf, NATIVE, openPool } from "./pool.ts";

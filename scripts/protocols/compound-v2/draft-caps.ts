@@ -2,7 +2,8 @@
 import { getAddress, ZeroAddress } from "ethers";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Chain } from "../../command-line/chain.ts";
-import { DeployError, toProvider } from "../../planning/chain.ts";
+import { toProvider } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { Plan } from "../../planning/plan.ts";
 import { ParametersError } from "../../planning/parameters.ts";
 import type { CapSupport } from "../draft.ts";

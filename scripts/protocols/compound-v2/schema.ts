@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { addressSchema as address } from "../../planning/schemas/address.ts";
+import { addressSchema as address } from "../../planning/listings.ts";
 
 /** `compoundV2` in the parameters. The three guardians keep their powers through the adapters. */
 export const compoundV2Schema = z.strictObject({

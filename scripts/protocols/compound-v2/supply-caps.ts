@@ -3,7 +3,7 @@ import type { View } from "../../../committee/lib/calls.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { NoSimulation, openRun } from "../../../committee/proposals/simulation/run.ts";
 import type { SimulatingReader } from "../../../committee/proposals/simulation/run.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import type { Chain } from "../../command-line/chain.ts";
 import { MARKET } from "./pool.ts";
 import type { Comptroller } from "./pool.ts";

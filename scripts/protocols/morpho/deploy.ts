@@ -5,7 +5,7 @@ import { describeUnprotected } from "../../../committee/pool/morpho/unprotected.
 import { askVault } from "../../../committee/pool/morpho/vault.ts";
 import type { VaultMarket } from "../../../committee/pool/morpho/vault.ts";
 import { findCalmValue } from "../../planning/calm-values.ts";
-import { DeployError } from "../../planning/chain.ts";
+import { DeployError } from "../../planning/errors.ts";
 import { differencesOf } from "../../planning/differences.ts";
 import {
   answerOf,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { hex } from "../../../committee/lib/schema.ts";
-import { addressSchema as address } from "../../planning/schemas/address.ts";
+import { addressSchema as address } from "../../planning/listings.ts";
 import { undoByTable } from "../undo-grant.ts";
 import type { LendingProtocol } from "../protocol.ts";
 
@@ -17,7 +17,8 @@ export const morpho: LendingProtocol<{
     metaMorpho: {
       schema: metaMorpho,
       steward: "caps",
-      open: async (...given) => (await import("./deploy.ts")).onMetaMorpho(...given),
+      open: async (reader, addresses, reviewed) =>
+        (await import("./deploy.ts")).onMetaMorpho(reader, addresses, reviewed),
     },
     morphoVaultV2: {
       schema: z.strictObject({ vault: address }),

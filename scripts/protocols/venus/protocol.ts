@@ -8,7 +8,8 @@ export const venus: LendingProtocol<{ venus: VenusAddresses }> = {
   markets: {
     venus: {
       schema: compoundV2Schema.pick({ comptroller: true, markets: true }),
-      open: async (...given) => (await import("./deploy.ts")).onVenus(...given),
+      open: async (reader, addresses, reviewed) =>
+        (await import("./deploy.ts")).onVenus(reader, addresses, reviewed),
     },
   },
   draft: async (...given) => (await import("../compound-v2/draft.ts")).readCompoundV2Market(...given),

@@ -49,7 +49,6 @@ class QuietReporter extends Mocha.reporters.Base {
 
 async function runFile({ file, options, isListed }: Job): Promise<Reply["counts"]> {
   const mocha = new Mocha({ ...options, reporter: isListed ? ListReporter : QuietReporter }).addFile(file);
-  mocha.lazyLoadFiles(true);
   await mocha.loadFilesAsync();
 
   return new Promise((resolve) => {

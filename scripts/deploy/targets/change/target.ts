@@ -1,5 +1,5 @@
 import { refuseStuckWeights } from "../../bounds.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import type { CheckInput } from "../../checks/roles.ts";
 import { checkDeployment, checkPolicy } from "../../checks/deployment.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";

@@ -1,7 +1,7 @@
 // The sections `incentives` and `treasury` as a part of a pool's deployment, and of its later changes.
 import { ZeroAddress } from "ethers";
 import type { EventsOf } from "../../../protocols/deploy.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import { addressOf, openSteps } from "../../../planning/plan.ts";
 import type { Call, Plan, Step } from "../../../planning/plan.ts";
 import type { Batch } from "../../../planning/timelock.ts";

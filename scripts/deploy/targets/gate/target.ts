@@ -4,7 +4,7 @@ import type { Target } from "../../engine/target.ts";
 import { listSeats } from "../../members.ts";
 import { warnOfLostQuorum } from "../change/quorum.ts";
 import { describeMemberRequests } from "../pool/bill.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import { checkGate, findVotedCalls } from "./check.ts";
 import type { GateDeployment } from "./open.ts";
 import { recordWithoutMarkets, toCancellerKeys } from "../../engine/record.ts";

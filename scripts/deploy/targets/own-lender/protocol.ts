@@ -1,10 +1,11 @@
 import { AbiCoder } from "ethers";
 import type { BaseContract } from "ethers";
 import type { z } from "zod";
+import { address } from "../../../../committee/lib/schema.ts";
 import type { ownProtocolSchema } from "../../schemas/own-protocol.ts";
 import { findMissingPowers, findOtherRatios, readAdapters } from "../../checks/adapters.ts";
 import type { AdapterAddresses, Ask } from "../../checks/adapters.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import type { Adapters, LendingMarket } from "../../../planning/core.ts";
 import { orNull } from "../../../planning/listings.ts";
 import type { Reviewed } from "../../../planning/listings.ts";

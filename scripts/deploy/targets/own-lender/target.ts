@@ -1,7 +1,8 @@
 import type { Signer } from "ethers";
 import { messageOf } from "../../../../committee/lib/errors.ts";
 import { say } from "../../../command-line/terminal.ts";
-import { DeployError, openChain } from "../../../planning/chain.ts";
+import { openChain } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import type { FinalitySource } from "../../engine/finality.ts";
 import { CREATE2_FACTORY } from "../../../planning/create2-factory.ts";
 import { orNull } from "../../../planning/listings.ts";

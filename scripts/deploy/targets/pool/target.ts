@@ -4,7 +4,7 @@ import { checkBounds, refuseStuckWeights } from "../../bounds.ts";
 import { RatiosError, addBaselines } from "../../../planning/calm-values.ts";
 import { refuseFineSteps } from "../../checks/fine-steps.ts";
 import { refuseBadBounds, refuseUnfitBounds } from "../../checks/price-bounds.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import type { CollateralMarket } from "../../../planning/markets.ts";
 import { addressOf, openSteps } from "../../../planning/plan.ts";
 import type { Step } from "../../../planning/plan.ts";

@@ -3,7 +3,7 @@ import { ZeroAddress, zeroPadValue } from "ethers";
 import { hashOf, roleDifferences } from "../../checks/roles.ts";
 import { requireEvents } from "../../engine/events.ts";
 import type { EventSource } from "../../engine/events.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import { callOf, stepOf } from "../../../planning/plan.ts";
 import type { Plan, Step } from "../../../planning/plan.ts";
 import { HOOKS } from "./standing.ts";

@@ -1,7 +1,7 @@
 // The transactions of a replacement: anybody creates the successors, their admin appoints them, and the installer lets them take over.
 import { ZeroAddress } from "ethers";
 import { SUCCESSIONS } from "../../../../committee/lib/successions.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import { hashOf } from "../../checks/roles.ts";
 import { requireNoHold } from "../../../planning/holds.ts";
 import { addressOf, callOf, openSteps, stepOf } from "../../../planning/plan.ts";

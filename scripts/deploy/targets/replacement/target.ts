@@ -1,6 +1,6 @@
 // `deploy` while a replacement is open. The file's other changes wait, because they may be meant for a successor.
 import { print } from "../../../command-line/terminal.ts";
-import { DeployError } from "../../../planning/chain.ts";
+import { DeployError } from "../../../planning/errors.ts";
 import type { Target } from "../../engine/target.ts";
 import { inputOf, listSimulations } from "../change/target.ts";
 import { planBatches } from "../change/steps.ts";
