@@ -134,7 +134,7 @@ describe("Paths that are written as text", () => {
 
   it("all exist, in sources, lists and the manual", () => {
     const files = globSync(TEXTS, { cwd: ROOT, exclude: ["**/node_modules", "**/.venv", ...NOT_CHECKED] });
-    expect(files).to.include.members([".ci/run", "scripts/tools/ci/scheduled-tests.txt"]);
+    expect(files).to.include.members([".ci/run", "scripts/tools/ci/older-python.txt"]);
 
     const missing = files.flatMap((file) =>
       findMissingPaths(readFileSync(join(ROOT, file), "utf8")).map((path) => `${file}: ${path}`),

@@ -1,4 +1,4 @@
-# What does not fit into .ci/run: the slowest tests and the longer proofs.
+# What does not fit into .ci/run: the long tests, more seeds, and the longer proofs.
 name: Scheduled
 
 on:
@@ -17,10 +17,9 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - npm run test:long -- $(cat scripts/tools/ci/scheduled-tests.txt)
+          - npm run test:long
           - npm run simulate:crash -- --seed $((150 * GITHUB_RUN_NUMBER)) --seeds 150
-          - BREAKWATER_SEEDS=$((5 * GITHUB_RUN_NUMBER))-$((5 * GITHUB_RUN_NUMBER + 4)) WALK_STEPS=40 npm run app:test -- test/app/walk.page.ts
-          - npm run app:test -- test/app/member.page.ts test/app/august.page.ts test/app/dev.page.ts
+          - BREAKWATER_SEEDS=$((5 * GITHUB_RUN_NUMBER))-$((5 * GITHUB_RUN_NUMBER + 4)) WALK_STEPS=40 npm test -- test/app/walk.long.test.ts
           - npm run prove:invariants
           - npm run prove:coverage
           - npm run prove:symbolic -- --nightly
@@ -43,4 +42,5 @@ jobs:
         with:
           go-version: stable
           cache: false
+      - run: sudo apt-get update -qq && sudo apt-get install -qq -y --no-install-recommends prometheus prometheus-alertmanager
       - run: ${{ matrix.command }}

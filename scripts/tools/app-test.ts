@@ -1,9 +1,8 @@
-import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";
 import { join } from "node:path";
-import { BreakwaterError } from "../../committee/lib/errors.ts";
 import { defineCommand } from "../../committee/lib/command-line/command.ts";
 import { runCommand } from "../command-line/run.ts";
+import { findBrowser } from "./find-browser.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const LONGEST_MS = 60_000;
@@ -11,31 +10,12 @@ const LONGEST_MS = 60_000;
 const command = defineCommand({
   call: "npm run app:test --",
   about: `Tests the web app in Chromium, as a node serves it. Debian: apt-get install chromium. Elsewhere the variable CHROMIUM
-names the browser.`,
+names the browser. The tests on a running dev chain are among the long ones.`,
   options: {},
   words: "[FILE...]",
   example: "test/app/wallet.page.ts",
   read: (_, files) => files,
 });
-
-/** Names of the same browser, as systems install it. */
-const BROWSERS = ["chromium", "chromium-browser", "google-chrome", "chrome"];
-
-function findBrowser(): string {
-  const named = process.env["CHROMIUM"];
-  // Prints the path of each that is there.
-  const { stdout, error } = spawnSync("which", named === undefined ? BROWSERS : [named], {
-    encoding: "utf8",
-  });
-  const [found = ""] = error === undefined ? stdout.split("\n") : [];
-  if (found !== "") return found;
-  const missing =
-    named === undefined ? "Chromium is not installed" : `CHROMIUM names ${named}, which is no program`;
-  throw new BreakwaterError(
-    "BROWSER_MISSING",
-    `${missing}: install it (Debian: apt-get install chromium), or name a browser in the variable CHROMIUM.`,
-  );
-}
 
 async function main(files: readonly string[]): Promise<void> {
   process.env["CHROMIUM"] = findBrowser();

@@ -4,6 +4,7 @@ import { chromium } from "playwright-core";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { startPage } from "../../committee/page/listener.ts";
 import type { PageInput, Route } from "../../committee/page/listener.ts";
+import { findBrowser } from "../../scripts/tools/find-browser.ts";
 import { aState } from "./aState.ts";
 
 const PHONE = { width: 360, height: 640 };
@@ -25,6 +26,8 @@ interface VisitOptions extends BrowserContextOptions {
   /** Before the first request. */
   readonly prepare?: (page: Page) => Promise<void>;
 }
+
+export const launchBrowser = (): Promise<Browser> => chromium.launch({ executablePath: findBrowser() });
 
 let browser: Browser | null = null;
 /** One server for each kind of page: only what it answers changes from visit to visit. */
@@ -68,7 +71,7 @@ export async function visit(
   { path = "", routes = stateOf(aState()), shows = "node", node, prepare, ...look }: VisitOptions,
   test: (page: Page) => Promise<void>,
 ): Promise<void> {
-  browser ??= await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
+  browser ??= await launchBrowser();
   answers = routes;
   const origin = node ?? (await serverOf(shows));
   const context = await browser.newContext({ viewport: PHONE, ...look });

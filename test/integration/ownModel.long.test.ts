@@ -148,7 +148,7 @@ describe("A developer who follows the guide to an own model", function () {
     const proposer = await provider.getSigner(24);
     await proposer.sendTransaction({ to: first.address, data: first.propose });
 
-    runJudge(
+    await runJudge(
       folder,
       "--model",
       TRANSFORMER,

@@ -136,7 +136,7 @@ export function renderScopes(): string {
     );
 
   return renderPage("Audit scopes", "scripts/tools/scopes.ts", [
-    "A source that several scopes import is listed under the first of them. A guarantee is listed where it is enforced, but those of the hooks (H, G, T) also depend on the adapter in use. Lines exclude comments and blank lines. `npm run test:long` takes `--scope` too.",
+    "A source that several scopes import is listed under the first of them. A guarantee is listed where it is enforced, but those of the hooks (H, G, T) also depend on the adapter in use. Lines exclude comments and blank lines. A scope's run includes a short run of its invariants in Solidity, always with the same seed. For its other long tests, `npm run test:long` takes `--scope` too.",
     ...SCOPES.flatMap(renderScope),
   ]);
 }

@@ -1,11 +1,11 @@
 // A seeded random walk on the real `breakwater dev`. After every step, what the open pages claim must agree with the chain.
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
-import { chromium } from "playwright-core";
 import type { Browser } from "playwright-core";
 import { createRandom, seedOf } from "../../scripts/simulation/random.ts";
 import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
+import { launchBrowser } from "./browser.ts";
 import { Actor } from "./walk/actor.ts";
 import { readPanelClaims } from "./walk/claims.ts";
 import { comparePanel, compareRestart } from "./walk/compare.ts";
@@ -103,7 +103,7 @@ describe("A random walk on breakwater dev", function () {
 
   beforeEach(async () => {
     dev = await aDev(CHECKOUT);
-    browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
+    browser = await launchBrowser();
     contracts = await connectContracts(dev);
   });
 

@@ -1,14 +1,13 @@
 // A DAO member's whole job on the real `breakwater dev`, in a browser of a phone's width and without a terminal.
 import { expect } from "chai";
 import { Contract, Interface, JsonRpcProvider, parseEther } from "ethers";
-import { chromium } from "playwright-core";
 import type { Browser, Page } from "playwright-core";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Preview } from "../../committee/page/propose/types.ts";
 import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
-import { expectUsable, says } from "./browser.ts";
+import { expectUsable, launchBrowser, says } from "./browser.ts";
 
 const PATIENCE_MS = 120_000;
 const STRANGER = `0x${"a1".repeat(20)}`;
@@ -134,7 +133,7 @@ describe("A member of the DAO in breakwater dev", function () {
   before(async () => {
     dev = await aDev();
     chain = new JsonRpcProvider(dev.rpcUrl, undefined, { cacheTimeout: -1 });
-    browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
+    browser = await launchBrowser();
     page = await (await browser.newContext({ viewport: { width: 360, height: 740 } })).newPage();
     page.setDefaultTimeout(PATIENCE_MS);
     page.on("pageerror", (error) => errors.push(error));

@@ -1,11 +1,10 @@
 // "Play August 2024" to its end on the real `breakwater dev`, and what a phone shows afterwards.
 import { expect } from "chai";
-import { chromium } from "playwright-core";
 import type { Browser } from "playwright-core";
 import type { PanelState } from "../../scripts/dev/panel-types.ts";
 import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
-import { expectOnFirstScreen, expectUsable, says } from "./browser.ts";
+import { expectOnFirstScreen, expectUsable, launchBrowser, says } from "./browser.ts";
 import { readLossClaims } from "./walk/claims.ts";
 import { connectContracts } from "./walk/contracts.ts";
 import { compareLosses, readLossFacts } from "./walk/losses.ts";
@@ -17,7 +16,7 @@ describe("After August 2024 in breakwater dev", function () {
 
   before(async () => {
     dev = await aDev();
-    browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
+    browser = await launchBrowser();
   });
 
   after(async () => {

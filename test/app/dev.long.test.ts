@@ -3,14 +3,13 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";
 import { expect } from "chai";
-import { chromium } from "playwright-core";
 import type { Browser, Locator, Page } from "playwright-core";
 import type { PageState } from "../../committee/page/types.ts";
 import type { PanelState } from "../../scripts/dev/panel-types.ts";
 import { expectNearly } from "../fixtures/nearly.ts";
 import { aDev } from "./aDev.ts";
 import type { Dev } from "./aDev.ts";
-import { expectUsable, says } from "./browser.ts";
+import { expectUsable, launchBrowser, says } from "./browser.ts";
 
 const PATIENCE_MS = 180_000;
 /** What one wstETH is worth in WETH. */
@@ -58,7 +57,7 @@ describe("A visitor of breakwater dev", function () {
 
   before(async () => {
     dev = await aDev();
-    browser = await chromium.launch({ executablePath: process.env["CHROMIUM"] ?? "chromium" });
+    browser = await launchBrowser();
     page = await (await browser.newContext({ viewport: { width: 360, height: 740 } })).newPage();
     page.setDefaultTimeout(PATIENCE_MS);
   });
