@@ -68,11 +68,13 @@ export function endWithReader(): void {
 /** Runs the process's command line, and exits once its output is written. Open sockets and a chain's threads would linger. */
 export async function runAsProcess(run: (args: readonly string[]) => Promise<number>): Promise<never> {
   endWithReader();
-  const code = await run(process.argv.slice(2));
+
+  // Set at once, because it also holds if the reader leaves while the output is written.
+  process.exitCode = await run(process.argv.slice(2));
 
   for (const stream of [process.stdout, process.stderr])
     if (stream.writableLength > 0) await new Promise((done) => stream.write("", done));
-  process.exit(code);
+  process.exit();
 }
 
 /** Reads a command's arguments; throws UsageError with one sentence that points to the help. */

@@ -110,17 +110,25 @@ describe("helpOf", () => {
 });
 
 describe("A command whose reader has read enough", () => {
-  it("ends without a word", () => {
+  function runIntoHead(body: string): string {
     const command = pathToFileURL(
       join(import.meta.dirname, "../../../committee/lib/command-line/command.ts"),
     );
     const program = `
-      import { endWithReader } from "${command.href}";
-      endWithReader();
-      setInterval(() => process.stdout.write("a line\\n".repeat(1_000)), 1);`;
+      import { runAsProcess } from "${command.href}";
+      const write = () => process.stdout.write("a line\\n".repeat(100_000));
+      await runAsProcess(async () => { ${body} });`;
     const shell = '"$0" --input-type=module --eval "$1" 2>&1 | head -1; echo "${PIPESTATUS[0]}"';
-    const output = execFileSync("bash", ["-c", shell, process.execPath, program], { encoding: "utf8" });
-    expect(output).to.equal("a line\n0\n");
+
+    return execFileSync("bash", ["-c", shell, process.execPath, program], { encoding: "utf8" });
+  }
+
+  it("ends without a word", () => {
+    expect(runIntoHead("await new Promise(() => setInterval(write, 1));")).to.equal("a line\n0\n");
+  });
+
+  it("keeps the exit code of its result", () => {
+    expect(runIntoHead("write(); return 3;")).to.equal("a line\n3\n");
   });
 });
 
