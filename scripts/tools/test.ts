@@ -5,7 +5,7 @@ import { defineCommand, UsageError } from "../../committee/lib/command-line/comm
 import { FOLDER, oneOf } from "../../committee/lib/command-line/values.ts";
 import { runCommand } from "../command-line/run.ts";
 import { compileFor } from "../command-line/compile-for.ts";
-import { beginRun } from "./hardhat/long-run.ts";
+import { beginRun, findJournal } from "./hardhat/long-run.ts";
 import { checkOptions, runTask } from "./hardhat/run-task.ts";
 import { isLong, longFiles, mochaFiles } from "./hardhat/test-files.ts";
 import { SCOPES, listTests } from "./scopes.ts";
@@ -26,7 +26,7 @@ named are run alone, and only what they deploy is compiled. Any other option goe
 --grep PATTERN, --coverage or --gas-stats: npx hardhat test --help lists them.`,
   options: {
     long: { about: "the long tests" },
-    resume: { about: "of the long tests, only those that the last run has not passed" },
+    resume: { about: "of the long tests, only those that have not yet passed on these sources" },
     scope: {
       value: oneOf(
         "SCOPE",
@@ -84,13 +84,14 @@ function listScope(name: string, long: boolean, isCoverage: boolean): readonly s
 
 /** The files that are left to run. The results go into a journal. */
 function beginLongRun(files: readonly string[], resumes: boolean): readonly string[] {
-  const { left, path } = beginRun(files, resumes);
+  const path = findJournal(process.env["BREAKWATER_TEST_DATA"]);
+  const left = beginRun(files, resumes, path);
   process.env["BREAKWATER_TEST_JOURNAL"] = path;
 
   console.log(
     resumes
-      ? `${files.length - left.length} of ${files.length} files have passed in the last run, and are not run again.`
-      : "After an interruption or a failure, add --resume to go on.",
+      ? `${files.length - left.length} of ${files.length} files have passed on these sources, and are not run again.`
+      : "After an interruption, add --resume to go on.",
   );
   return left;
 }

@@ -66,11 +66,13 @@ function ask(worker: ChildProcess, job: Job): Promise<Reply> {
 
 export async function runFiles(
   files: readonly string[],
-  { options, isListed }: Pick<Job, "options" | "isListed">,
+  { options: given, isListed }: Pick<Job, "options" | "isListed">,
   onResult: (result: FileResult, output: string) => void,
 ): Promise<void> {
   const waiting = [...files];
   const isLive = isListed && files.length === 1;
+  // A forgotten `only` would hide the other tests of its file.
+  const options = { ...given, forbidOnly: files.length > 1 };
 
   async function work(): Promise<void> {
     let worker: ChildProcess | undefined;

@@ -9,6 +9,7 @@ import type { Job, Reply } from "./mocha-pool.ts";
 const show = process.stdout.write.bind(process.stdout);
 
 let job: Job;
+let runner: Mocha.Runner | undefined;
 /** What the file has printed, unless that is shown at once. */
 let held = "";
 
@@ -30,17 +31,17 @@ class ListReporter extends Mocha.reporters.Spec {
 
 /** Keeps only what the failed tests have printed, and their reasons. */
 class QuietReporter extends Mocha.reporters.Base {
-  constructor(runner: Mocha.Runner) {
-    super(runner);
+  constructor(running: Mocha.Runner) {
+    super(running);
 
     let ofFailures = "";
-    runner.on("pass", () => (held = ""));
-    runner.on("fail", () => {
+    running.on("pass", () => (held = ""));
+    running.on("fail", () => {
       ofFailures += held;
       held = "";
     });
 
-    runner.once("end", () => {
+    running.once("end", () => {
       held = ofFailures;
       if (this.failures.length > 0) Mocha.reporters.Base.list(this.failures);
     });
@@ -52,9 +53,12 @@ async function runFile({ file, options, isListed }: Job): Promise<Reply["counts"
   await mocha.loadFilesAsync();
 
   return new Promise((resolve) => {
-    const runner = mocha.run((failed) => {
+    runner = mocha.run((failed) => {
+      const { passes = 0, pending = 0 } = runner?.stats ?? {};
+      runner = undefined;
+
       mocha.dispose();
-      resolve({ passed: runner.stats?.passes ?? 0, failed, skipped: runner.stats?.pending ?? 0 });
+      resolve({ passed: passes, failed, skipped: pending });
     });
   });
 }
@@ -83,7 +87,14 @@ process.on("unhandledRejection", (reason) => {
   throw reason;
 });
 process.on("uncaughtExceptionMonitor", (error) => {
-  if (process.listenerCount("uncaughtException") === 0) show(format(held, error, "\n"));
+  if (process.listenerCount("uncaughtException") === 0) hold(format(error, "\n"));
+});
+
+// If the process dies in the middle of a file, this is all that tells where.
+process.on("exit", () => {
+  show(held);
+  if (runner !== undefined)
+    show(`The last test was "${runner.test?.fullTitle() ?? ""}", after ${runner.failures} failures.\n`);
 });
 
 process.on("disconnect", () => process.exit());

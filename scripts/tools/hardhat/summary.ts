@@ -110,7 +110,7 @@ function renderScopes(): string {
 
 /** With the files that had passed before an interruption. */
 function renderSlowest(path: string): string {
-  const all = [...readJournal(path).values()].sort((a, b) => b.seconds - a.seconds);
+  const all = readJournal(path).toSorted((a, b) => b.seconds - a.seconds);
   const total = duration(1_000 * all.reduce((sum, { seconds }) => sum + seconds, 0));
   const rows = all.slice(0, SLOWEST).map(({ file, seconds }) => [file, seconds.toFixed(0)]);
 

@@ -22,6 +22,7 @@ contract SampleTest {
 it("is left out");
 it("is broken", () => { throw Object.assign(new Error("a reason in Mocha"), { actual: 1n }); });`,
   "test/dying.test.ts": 'it("ends its process", () => process.exit(0));',
+  "test/only.test.ts": 'it.only("hides the others", () => {});',
   "test/rejecting.test.ts": `it("leaves a rejection", async () => {
   void Promise.reject(new Error("a reason that nobody handles"));
   await new Promise(() => {});
@@ -63,10 +64,11 @@ describe("The summary of npm test", () => {
 
     expect(stdout, stderr).to.contain("a reason in Solidity").and.contain("a reason in Mocha");
     expect(stdout)
-      .to.match(/rest\W+2\W+5\W+1/)
+      .to.match(/rest\W+2\W+6\W+1/)
       .and.not.contain("Quiet");
     expect(stdout).to.contain("1 failed in test/unloadable.test.ts").and.contain("a reason at the start");
-    expect(stdout).to.contain("1 failed in test/dying.test.ts").and.contain("a reason that nobody handles");
+    expect(stdout).to.contain("1 failed in test/dying.test.ts").and.contain('"ends its process"');
+    expect(stdout).to.contain("a reason that nobody handles").and.contain("1 failed in test/only.test.ts");
     expect(status).to.equal(1);
   });
 });
