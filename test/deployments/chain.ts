@@ -77,7 +77,7 @@ export async function startUnsteadyChain() {
     await undoLastBlock();
     request = (call) => provider.request(call);
 
-    return { exitCode, isKilled: restoreFolder !== undefined, undoneBlocks: undone.size };
+    return { exitCode, sent, isKilled: restoreFolder !== undefined, undoneBlocks: undone.size };
   }
 
   return { connection, url: `http://127.0.0.1:${server.port}`, disturb, close: () => server.close() };

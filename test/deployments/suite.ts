@@ -29,6 +29,8 @@ interface Transaction {
 /** What one run has done, with all its repeats. */
 interface Outcome {
   readonly exitCode: number;
+  /** How many transactions the command itself has sent. */
+  readonly sent: number;
   readonly transactions: readonly Transaction[];
   /** The hashes of the code and the storage of each contract that the run has called, or that a file names. */
   readonly state: Readonly<Record<string, string>>;
@@ -98,7 +100,8 @@ const isIdle = (outcomes: readonly Outcome[], index: number): boolean =>
   isDeepStrictEqual(outcomes[index].files, outcomes[index - 1]?.files);
 
 /**
- * A killed run is started again until it ends by itself.
+ * A killed run is started again until it ends by itself. It is also killed at its last transaction, when the chain has
+ * everything and the record nothing of it.
  * @param undisturbed An earlier play, whose idle runs are not repeated.
  */
 async function play(
@@ -121,8 +124,13 @@ async function play(
     const before = await time.latestBlock();
 
     let ended;
+    let sent = 0;
     do {
-      ended = await chain.disturb(run, story.folder, disturbance);
+      const left = (undisturbed[index]?.sent ?? 0) - sent;
+      const killAfter = Math.min(disturbance.killAfter ?? 0, left);
+
+      ended = await chain.disturb(run, story.folder, { ...disturbance, killAfter });
+      sent += ended.sent;
       disturbances += Number(ended.isKilled) + ended.undoneBlocks;
     } while (ended.isKilled);
 
@@ -133,7 +141,7 @@ async function play(
         .join()
         .match(/\b0x[\da-f]{40}\b/gi) ?? [];
     const state = await readState(chain, [...named, ...transactions.map(({ to }) => to)]);
-    outcomes.push({ exitCode: ended.exitCode, transactions, state, files });
+    outcomes.push({ exitCode: ended.exitCode, sent, transactions, state, files });
   }
 
   return { outcomes, disturbances };

@@ -85,7 +85,15 @@ export function testLife<Opened extends OpenedPool>(row: Row<Opened>) {
     const advice = `add ${REFUSED.map((id) => `"${place.readAddress(id)}"`).join(", ")} to the list "replaces"`;
     const refusal = await readRefusal(place.check());
 
-    return { advice, refusal, ...(await replaceAcrossFreeze(place, [...REFUSED, ...row.alsoNamed])) };
+    place.nameAsReplaced(...REFUSED);
+    const whileOpen = await readRefusal(place.check());
+
+    return {
+      advice,
+      refusal,
+      whileOpen,
+      ...(await replaceAcrossFreeze(place, [...REFUSED, ...row.alsoNamed])),
+    };
   }
 
   it("only shows its plan without --send", async () => {
@@ -123,9 +131,10 @@ export function testLife<Opened extends OpenedPool>(row: Row<Opened>) {
   });
 
   it("refuses the guardian and the ledger of 0.9.0, and replaces them without losing a freeze", async () => {
-    const { advice, refusal, replaced, titles, expectLive } = await load(replacePreviousCode);
+    const { advice, refusal, whileOpen, replaced, titles, expectLive } = await load(replacePreviousCode);
 
     expect(refusal).to.contain(advice);
+    expect(whileOpen, whileOpen).to.contain("differ from what was reviewed").and.not.contain(advice);
     expect(replaced).to.have.members([...REFUSED, "ShadowLedger", ...row.alsoReplaced]);
     for (const title of row.takeover) expect(titles).to.contain(title);
     await expectLive();

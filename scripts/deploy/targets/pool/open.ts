@@ -129,7 +129,7 @@ export const openDeployment = async (
   ]);
 
   const replacements = isLive ? await listReplacements({ plan, breakwater }, named.ids, known) : [];
-  await refuseOldParts(chain, known, isChecking ? [] : replacements);
+  await refuseOldParts(chain, known, replacements);
 
   const replacing = await planSuccessors(replacements, planWith);
   const formerAdapters = standing.former.flatMap(({ id, address }) =>
