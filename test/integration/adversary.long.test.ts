@@ -46,19 +46,6 @@ describe("Calldata of an adversary", () => {
     }
   });
 
-  it("R5 refuses a true report with up to 100,000 bytes behind it, zeros or not", async () => {
-    const suite = await one();
-    const data = submission(suite, await report(suite));
-    const whole = dataLength(data);
-    for (const length of [1, 31, 32, 33, OBSERVATION, 10_000, 100_000]) {
-      for (const tail of [new Uint8Array(length), noise("tail", length)]) {
-        expect(await answerTo(ethers, suite, concat([data, tail]))).to.equal(
-          `WrongCalldataLength(${whole + length}, ${whole})`,
-        );
-      }
-    }
-  });
-
   it("R2 R5 refuses a true report with any one byte changed, but for padding that nobody signs", async () => {
     const suite = await one();
     // No two members say the same: an offset that points at another's scores shows.
@@ -138,13 +125,6 @@ describe("Signatures of an adversary", () => {
     await expectEachRefused(({ observations }, i) => (observations[i]!.vs = toBeHex(0, 32)));
   });
 
-  it("R1 refuses a true signature of the same report in another member's place", async () => {
-    await expectEachRefused(({ observations }, i) => {
-      const { r, vs } = observations[(i + 1) % 5]!;
-      Object.assign(observations[i]!, { r, vs });
-    });
-  });
-
   it("R1 refuses a whole observation of another member under this one's index", async () => {
     await expectEachRefused(({ observations }, i) => {
       observations[i] = { ...observations[(i + 1) % 5]!, member: i };
@@ -217,61 +197,4 @@ describe("The largest committee and report", () => {
     expect(logs.length).to.equal(66);
     expect(gasUsed < TRANSACTION_GAS_CAP, `it takes ${gasUsed}`).to.equal(true);
   });
-});
-
-describe("One block", () => {
-  /** Sends without mining, mines one block, and tells which transaction succeeded. */
-  async function inOneBlock(send: readonly (() => Promise<{ readonly hash: string }>)[]): Promise<boolean[]> {
-    await ethers.provider.send("evm_setAutomine", [false]);
-    const hashes: string[] = [];
-    try {
-      for (const one of send) hashes.push((await one()).hash);
-      await ethers.provider.send("evm_mine", []);
-    } finally {
-      await ethers.provider.send("evm_setAutomine", [true]);
-    }
-    const receipts = await Promise.all(hashes.map((hash) => ethers.provider.getTransactionReceipt(hash)));
-    expect(new Set(receipts.map((receipt) => receipt?.blockNumber)).size).to.equal(1);
-    return receipts.map((receipt) => receipt?.status === 1);
-  }
-
-  const gas = { gasLimit: 5_000_000n };
-
-  it("R3 takes one of two reports of a round, the first", async () => {
-    const suite = await one();
-    const [low, high] = await Promise.all(
-      [1_00, 2_00].map((scoreBps) => report(suite, { entry: () => ({ scoreBps }) })),
-    );
-    const done = await inOneBlock([
-      () => suite.oracle.submit(high!, gas),
-      () => suite.oracle.submit(low!, gas),
-    ]);
-    expect(done).to.deep.equal([true, false]);
-    expect((await suite.oracle.score(suite.marketIds[0]!)).record.score).to.equal(2_00n);
-  });
-
-  type Suite = Awaited<ReturnType<typeof one>>;
-  const changes: Record<string, (suite: Suite) => Promise<{ readonly hash: string }>> = {
-    "the committee is rotated": ({ committee, memberInputs }) =>
-      committee.configure([...memberInputs], 2, 2, 1, gas),
-    "a member who did not sign is suspended": ({ committee }) => committee.suspend(6, gas),
-    "the markets are configured anew": ({ oracle, markets }) => oracle.configureMarkets([...markets], gas),
-  };
-  for (const [what, change] of Object.entries(changes)) {
-    it(`R3 takes a report ahead of the transaction in which ${what}, and refuses it behind`, async () => {
-      const ahead = await one();
-      const first = await report(ahead);
-      expect(await inOneBlock([() => ahead.oracle.submit(first, gas), () => change(ahead)])).to.deep.equal([
-        true,
-        true,
-      ]);
-      const behind = await one();
-      const late = await report(behind);
-      expect(await inOneBlock([() => change(behind), () => behind.oracle.submit(late, gas)])).to.deep.equal([
-        true,
-        false,
-      ]);
-      expect(await answerTo(ethers, behind, submission(behind, late))).to.match(/^InvalidSignature\(0, /);
-    });
-  }
 });

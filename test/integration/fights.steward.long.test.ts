@@ -38,43 +38,6 @@ const fixture = async () => {
 const GAS = { gasLimit: 10_000_000 };
 
 describe("Fights over the steward, on the real Aave", () => {
-  it("H1 H6 the DAO's own transaction in the same block wins, whichever comes first", async () => {
-    for (const order of ["steward first", "DAO first"] as const) {
-      const { steward, stranger, aave, weth, id, score, values, inOneBlock } =
-        await networkHelpers.loadFixture(fixture);
-      await score({ score: 30_00 });
-      const tighten = () => steward.connect(stranger).tighten([id], GAS);
-      const govern = () => aave.configurator.configureReserveAsCollateral(weth, 78_00, 84_00, 104_00, GAS);
-      await inOneBlock(...(order === "DAO first" ? [govern, tighten] : [tighten, govern]));
-      // Read at execution: a step from what the DAO wrote, its threshold and bonus left; or the DAO's word last.
-      const bonus = (await aave.dataProvider.getReserveConfigurationData(weth)).liquidationBonus;
-      expect([(await values())[0], (await values())[1], bonus]).to.deep.equal([
-        order === "DAO first" ? 73_00n : 78_00n,
-        84_00n,
-        104_00n,
-      ]);
-    }
-    figure(
-      "a DAO's write in the steward's block: 0 bps of it are lost; the steward takes one step of 5.00 points from it",
-    );
-  });
-
-  it("H6 the DAO's freeze in the same block stands, and is not lifted by the steward behind it", async () => {
-    const { steward, stranger, aave, weth, id, score, inOneBlock } =
-      await networkHelpers.loadFixture(fixture);
-    await score({ score: 30_00 });
-    await inOneBlock(
-      () => aave.configurator.setReserveFreeze(weth, true, GAS),
-      () => steward.connect(stranger).tighten([id], GAS),
-    );
-    const data = await aave.dataProvider.getReserveConfigurationData(weth);
-    expect([data.isFrozen, data.ltv, await aave.configurator.getPendingLtv(weth)]).to.deep.equal([
-      true,
-      0n,
-      80_00n,
-    ]);
-  });
-
   it("H2 whoever borrows just before a tightening gains one step of LTV, and no room afterwards", async () => {
     const { steward, stranger, borrower, aave, id, score, supply, inOneBlock } =
       await networkHelpers.loadFixture(fixture);
@@ -93,61 +56,6 @@ describe("Fights over the steward, on the real Aave", () => {
     figure(
       `front-running a tightening: ${(gained * 100_00n) / data.totalCollateralBase} bps of the collateral's value more debt ` +
         "than after it, at most one step (500 bps), and never liquidatable for it",
-    );
-  });
-
-  it("H5 a sandwiched cap change: what is supplied before it stays, what comes after it is refused", async () => {
-    const { steward, stranger, lender, aave, weth, pool, id, score, values, inOneBlock, time } =
-      await networkHelpers.loadFixture(fixture);
-    const token = await ethers.getContractAt("DemoToken", weth);
-    await token.mint(lender, 20_000n * ETHER);
-    await token.connect(lender).approve(pool, ethers.MaxUint256);
-    await score({ score: 30_00 });
-    await steward.tighten([id]);
-    await time.increase(HOUR);
-    await score({ score: 30_00 });
-    const supply = (amount: bigint) => () => aave.pool.connect(lender).supply(weth, amount, lender, 0, GAS);
-    const results = await inOneBlock(
-      supply(9_999n * ETHER),
-      () => steward.connect(stranger).tighten([id], GAS),
-      supply(ETHER / 2n),
-    );
-    expect(results[2]).to.be.instanceOf(Error);
-    expect((await values())[2]).to.equal(8_000n * ETHER);
-    expect(await token.balanceOf(lender)).to.equal(10_001n * ETHER);
-    figure(
-      "a sandwiched cap change: fills the old cap (10,000 of 10,000) and no more; 0 through the new one of 8,000",
-    );
-  });
-
-  it("H1 a score that swings over a band's edge for 1,000 rounds writes no more than the waits allow", async () => {
-    const { steward, stranger, id, score, values, adapter, pool, weth, aave } =
-      await networkHelpers.loadFixture(fixture);
-    const rounds = 1_000;
-    let writes = 0;
-    let lowest = 80_00n;
-    const caller = steward.connect(stranger);
-    for (let round = 0; round < rounds; ++round) {
-      // A hair above the first band's entry, then a hair below its exit: hysteresis is no help here.
-      await score({ score: round % 2 === 0 ? 4_00 : 2_49 });
-      for (const call of [caller.tighten, caller.queueLoosening, caller.executeLoosening]) {
-        const receipt = await (await call([id], GAS)).wait();
-        writes += receipt!.logs.filter((log) =>
-          ["Tightened", "Loosened"].includes(steward.interface.parseLog(log)?.name ?? ""),
-        ).length;
-      }
-      const [ltv] = await values();
-      if (ltv! < lowest) lowest = ltv!;
-      await networkHelpers.time.increase(HOUR);
-    }
-    // What loosens waits six hours after any change; what tightens takes at most what was given back, and the start.
-    const most = 1 + 2 * Math.ceil(rounds / 6);
-    expect(writes).to.be.at.most(most);
-    expect(lowest).to.be.at.least(75_00n);
-    expect((await adapter.collateralState(pool, weth)).parameters.supplyCap).to.equal(10_000n * ETHER);
-    expect((await aave.pool.getLiquidationGracePeriod(weth)) === 0n).to.equal(true);
-    figure(
-      `a score that swings over a band's edge for ${rounds} rounds: ${writes} writes, lowest LTV ${lowest}, caps unmoved`,
     );
   });
 

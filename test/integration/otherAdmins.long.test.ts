@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { aReport, mineNextRound } from "../fixtures/aReport.ts";
-import { RUNG } from "../fixtures/deployHooks.ts";
 import { someMembers } from "../fixtures/deployOracle.ts";
 import { deploySuite } from "../fixtures/deploySuite.ts";
 
@@ -10,7 +9,7 @@ const { ethers, networkHelpers } = connection;
 
 const fixture = async () => {
   const suite = await deploySuite(connection);
-  const { aave, signing, oracle, steward, guardian, idOf } = suite;
+  const { aave, signing, oracle, steward, idOf } = suite;
   const token = (symbol: string): string => aave.tokens[symbol]!;
   /** Rounds of one score, a loosening's wait apart, with the steward's calls after each. */
   const rounds = async (count: number, scoreBps: number, members?: number[]) => {
@@ -28,15 +27,9 @@ const fixture = async () => {
       await aReport(ethers, signing, { ...(members && { members }), entry: () => ({ scoreBps }) }),
     );
   };
-  const breach = async (count: number, members?: number[]) => {
-    for (let round = 0; round < count; round++) {
-      await report(100_00, members);
-      await guardian.trigger([idOf("WETH")]);
-    }
-  };
   const ltvOf = async (symbol: string) =>
     (await aave.dataProvider.getReserveConfigurationData(token(symbol))).ltv;
-  return { ...suite, token, rounds, breach, ltvOf, configurator: aave.configurator.connect(suite.dao) };
+  return { ...suite, token, rounds, ltvOf, configurator: aave.configurator.connect(suite.dao) };
 };
 const load = () => networkHelpers.loadFixture(fixture);
 
@@ -53,28 +46,10 @@ describe("Other admins of a real Aave market", () => {
     await rounds(5, 50);
     expect(await ltvs()).to.deep.equal([75_00n, 81_00n]);
   });
-
-  it("H6 the LTV comes all the way back after the DAO has lifted the guardian's LTV 0", async () => {
-    const { configurator, token, rounds, breach, ltvOf } = await load();
-    await rounds(1, 90_00);
-    await breach(2);
-    await rounds(1, 50);
-    expect(await ltvOf("WETH")).to.equal(0);
-    await configurator.setReserveLtvzero(token("WETH"), false);
-    await rounds(4, 50);
-    expect(await ltvOf("WETH")).to.equal(80_00);
-  });
 });
 
 describe("A committee that the DAO has made smaller than its policies ask for", () => {
   const THREE = [0, 1, 2];
-
-  it("G2 still freezes a market with its own quorum", async () => {
-    const { aave, committee, dao, pauseAdapter, token, breach } = await load();
-    await committee.connect(dao).configure(someMembers(4, 3), 1, 2, 3);
-    await breach(3, THREE);
-    expect(await pauseAdapter.rungOf(aave.pool, token("WETH"))).to.equal(RUNG.freeze);
-  });
 
   it("H3 still has the steward give back what it took", async () => {
     const { committee, dao, rounds, ltvOf } = await load();

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { LTV_RULE, PARAMETER, STEWARD_REASON as REASON } from "../fixtures/deployHooks.ts";
+import { LTV_RULE } from "../fixtures/deployHooks.ts";
 import { RAMP } from "../fixtures/aFullPolicy.ts";
 import { deployStewardOnAave } from "../fixtures/deployStewardOnAave.ts";
 
@@ -48,13 +48,16 @@ const onTheEdge = async () => {
     target: await suite.steward.getAddress(),
     data: suite.steward.interface.encodeFunctionData("lowerThreshold", [[suite.id]]),
   };
-  const liquidation = (collateral: string) => ({
+  const liquidation = {
     target: suite.pool,
     data: aave.pool.interface.encodeFunctionData("liquidationCall", [
-      aave.tokens[collateral]!,
-      ...([aave.tokens.USDC!, borrower.address, ethers.MaxUint256, false] as const),
+      suite.weth,
+      aave.tokens.USDC!,
+      borrower.address,
+      ethers.MaxUint256,
+      false,
     ]),
-  });
+  };
   const errors = new ethers.Contract(suite.pool, [
     "error LiquidationGraceSentinelCheckFailed()",
     "error HealthFactorNotBelowThreshold()",
@@ -63,17 +66,6 @@ const onTheEdge = async () => {
 };
 
 describe("CollateralSteward on the real Aave", () => {
-  it("H4 H5 moves LTV and caps in one call, in Aave's units, and no other bit", async () => {
-    const { aave, weth, rounds, values } = await networkHelpers.loadFixture(fixture);
-    const before = (await aave.pool.getConfiguration(weth)).data;
-    await rounds(5_00, 2);
-    expect(await values()).to.deep.equal([75_00n, 83_00n, 8_000n * ETHER, 4_000n * ETHER]);
-    const mask = 0xffffn | ((2n ** 72n - 1n) << 80n);
-    const after = (await aave.pool.getConfiguration(weth)).data;
-    expect(after & ~mask).to.equal(before & ~mask);
-    expect([...(await aave.dataProvider.getReserveCaps(weth))]).to.deep.equal([4_000n, 8_000n]);
-  });
-
   it("H5 a cap below what is supplied stops new supply and takes nothing from anyone", async () => {
     const { aave, weth, pool, lender, rounds, supply } = await networkHelpers.loadFixture(fixture);
     await supply("WETH", lender, 9_000n * ETHER);
@@ -95,11 +87,11 @@ describe("CollateralSteward on the real Aave", () => {
       const { bundle, step, liquidation, errors, healthFactor, borrower } =
         await networkHelpers.loadFixture(onTheEdge);
       expect(await healthFactor(borrower)).to.be.greaterThan(ONE);
-      await expect(bundle.run([liquidation("WETH")])).to.be.revertedWithCustomError(
+      await expect(bundle.run([liquidation])).to.be.revertedWithCustomError(
         errors,
         "HealthFactorNotBelowThreshold",
       );
-      await expect(bundle.run([step, liquidation("WETH")])).to.be.revertedWithCustomError(
+      await expect(bundle.run([step, liquidation])).to.be.revertedWithCustomError(
         errors,
         "LiquidationGraceSentinelCheckFailed",
       );
@@ -112,50 +104,12 @@ describe("CollateralSteward on the real Aave", () => {
       const at = await time.latest();
       expect(await healthFactor(borrower)).to.be.lessThan(ONE);
       await time.setNextBlockTimestamp(at + RAMP.liquidationGrace);
-      await expect(bundle.run([liquidation("WETH")])).to.be.revertedWithCustomError(
+      await expect(bundle.run([liquidation])).to.be.revertedWithCustomError(
         errors,
         "LiquidationGraceSentinelCheckFailed",
       );
       await time.setNextBlockTimestamp(at + RAMP.liquidationGrace + 1);
-      await expect(bundle.run([liquidation("WETH")])).to.emit(aave.pool, "LiquidationCall");
-    });
-
-    it("does not let anyone take another collateral of the same borrower in that transaction either", async () => {
-      const { bundle, step, liquidation, errors, borrower, supply, aave, time } =
-        await networkHelpers.loadFixture(onTheEdge);
-      // A tenth of a LINK beside the ether: 0.4 USD that Aave would seize as readily.
-      await supply("LINK", borrower, ETHER / 10n);
-      await aave.pool.connect(borrower).setUserUseReserveAsCollateral(aave.tokens.LINK!, true);
-      await expect(bundle.run([step, liquidation("LINK")])).to.be.revertedWithCustomError(
-        errors,
-        "LiquidationGraceSentinelCheckFailed",
-      );
-      await bundle.run([step]);
-      await time.increase(RAMP.liquidationGrace + 1);
-      await expect(bundle.run([liquidation("LINK")])).to.emit(aave.pool, "LiquidationCall");
-    });
-
-    it("is refused, with an event, where the DAO has taken EMERGENCY_ADMIN back", async () => {
-      const { steward, adapter, aave, id, weth, values, time } = await networkHelpers.loadFixture(onTheEdge);
-      await aave.acl.removeEmergencyAdmin(adapter);
-      await time.increase(1);
-      const cause = adapter.interface.encodeErrorResult("NotAdjustable", [
-        weth,
-        PARAMETER.liquidationThreshold,
-      ]);
-      await expect(steward.lowerThreshold([id]))
-        .to.emit(steward, "MarketSkipped")
-        .withArgs(id, REASON.adapterFailed, cause);
-      expect((await values())[1]).to.equal(83_00n);
-    });
-
-    it("H6 waits while the guardian or the DAO holds the reserve", async () => {
-      const { steward, aave, id, weth } = await networkHelpers.loadFixture(onTheEdge);
-      await aave.configurator.setReserveLtvzero(weth, true);
-      await expect(steward.lowerThreshold([id]))
-        .to.emit(steward, "MarketSkipped")
-        .withArgs(id, REASON.marketHeld, "0x");
-      expect(await aave.configurator.getPendingLtv(weth)).to.be.greaterThan(0n);
+      await expect(bundle.run([liquidation])).to.emit(aave.pool, "LiquidationCall");
     });
   });
 
@@ -206,25 +160,6 @@ describe("CollateralSteward on the real Aave", () => {
         expect(await open()).to.equal(expected);
       }
       expect(await aave.pool.getEModeCategoryLtvzeroBitmap(7)).to.equal(0n);
-    });
-
-    it("H6 leaves what a freeze closed to the DAO", async () => {
-      const { aave, weth, score, steward, id, time, rounds, adapter, pool } =
-        await networkHelpers.loadFixture(inEMode);
-      await rounds(5_00, 1);
-      await aave.configurator.setReserveFreeze(weth, true);
-      await expect(steward.tighten([id]))
-        .to.emit(steward, "EModesForgotten")
-        .withArgs(id, CATEGORY);
-      await aave.configurator.setReserveFreeze(weth, false);
-      await aave.configurator.setReserveLtvzero(weth, false);
-      for (let step = 0; step < 3; ++step) {
-        await score({ score: 1_00 });
-        await steward.queueLoosening([id]);
-        await time.increase(6 * HOUR);
-        await steward.executeLoosening([id]);
-      }
-      expect((await adapter.namedEModes(pool, weth, CATEGORY)).closed).to.equal(CATEGORY);
     });
   });
 

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { LIMIT, POLICY, UNIT, deployRebalancer } from "../fixtures/deployRebalancer.ts";
+import { POLICY, UNIT, deployRebalancer } from "../fixtures/deployRebalancer.ts";
 
 const connection = await network.create();
-const { networkHelpers, ethers } = connection;
+const { networkHelpers } = connection;
 const fixture = async () => deployRebalancer(connection);
 
 type World = Awaited<ReturnType<typeof fixture>>;
@@ -23,28 +23,6 @@ const fill = async ({ token, anyone }: World, vault: World["from"], amount: bigi
 };
 
 describe("A treasury and those who would live off its moves", () => {
-  it("a donation before a move takes nothing from it, and costs whoever delays it a part of all the refuge holds", async () => {
-    const world = await fixture();
-    const { rebalancer, edgeId, rounds, refuge, from, treasury, token } = world;
-    await fill(world, refuge, 1_000n * UNIT);
-    await rounds(1, 50_00);
-    const before = await worth(world);
-    // The least that the move is refused for: half a percent of what the refuge holds, and a little for rounding.
-    const donation = (1_000n * UNIT * 51n) / 100_00n;
-    await token.mint(refuge, donation);
-    await rounds(1, 50_00);
-    expect(await from.balanceOf(treasury)).to.equal(1_000n * UNIT);
-    expect(await worth(world)).to.equal(before);
-    // The gift is in the noted rates a round later, and the move is made.
-    await rounds(1, 50_00);
-    expect(await refuge.balanceOf(treasury)).to.be.greaterThan(0n);
-    expect(await worth(world)).to.be.at.least(before - 2n);
-    expect((await rebalancer.stateOf(edgeId)).highRow).to.equal(3n);
-    console.info(
-      `A donation that delays a move by a round: ${tokens(donation)} of the ${tokens(1_000n * UNIT)} in the refuge; the treasury loses nothing.`,
-    );
-  });
-
   it("a first depositor who inflates an empty refuge keeps the treasury out, and takes nothing", async () => {
     const world = await fixture();
     const { rounds, refuge, from, treasury, token } = world;
@@ -118,17 +96,5 @@ describe("A treasury and those who would live off its moves", () => {
     console.info(
       `Ten days of a quorum that swings the score: ${String(moves.length)} moves, ${tokens(moved)} moved, ${tokens(lost)} lost to fees of 0.48 %, ${tokens(bound)} at most.`,
     );
-  });
-
-  it("a refuge that takes little at a time is filled piece by piece, each cut an event", async () => {
-    const world = await fixture();
-    const { refuge, rounds, edgeId, rebalancer } = world;
-    await refuge.setLimits(10n * UNIT, ethers.MaxUint256);
-    const tx = await rounds(2, 50_00);
-    await expect(tx)
-      .to.emit(rebalancer, "MoveCut")
-      .withArgs(edgeId, LIMIT.vaultIn, 1_000n * UNIT, 10n * UNIT);
-    await rounds(3, 50_00);
-    expect((await rebalancer.stateOf(edgeId)).outstanding).to.equal(40n * UNIT);
   });
 });

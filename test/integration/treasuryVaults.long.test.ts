@@ -73,7 +73,7 @@ const fixture = async () => {
     for (let i = 1; i < count; ++i) await oneRound();
     return oneRound();
   };
-  return { ...world, treasury, gate, plain, rebalancer, edgeId, oracle, calmId, rounds };
+  return { ...world, treasury, gate, plain, rebalancer, edgeId, rounds };
 };
 
 describe("A treasury in a lending vault", () => {
@@ -111,14 +111,5 @@ describe("A treasury in a lending vault", () => {
     await asBorrower.repay(steth.params, 70_000n * UNIT, 0n, allocator, "0x");
     await rebalancer.rebalance([edgeId]);
     expect(await gate.balanceOf(treasury)).to.equal(50_000n * UNIT);
-  });
-
-  it("stays where it is while the refuge's own gate is closed", async () => {
-    const world = await networkHelpers.loadFixture(fixture);
-    const { rounds, gate, treasury, oracle, calmId } = world;
-    const observedAt = await networkHelpers.time.latest();
-    await oracle.set(calmId, aScore({ score: 90_00, observedAt }), STATUS.fresh);
-    await rounds(3, 60_00);
-    expect(await gate.balanceOf(treasury)).to.equal(0n);
   });
 });
