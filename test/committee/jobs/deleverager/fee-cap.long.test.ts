@@ -4,10 +4,9 @@ import { network } from "hardhat";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { readPoolView } from "../../page/aLoanView.ts";
 import { aFeeCap } from "./aFeeCap.ts";
-import { KEEPER, KEEPER_KEY, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
+import { KEEPER, aKeeper, deploySelling, openLoans } from "./aKeeper.ts";
 import type { Selling } from "./aKeeper.ts";
-import { GWEI, aMempool } from "./aMempool.ts";
-import { aSteppedKeeper } from "./aSteppedKeeper.ts";
+import { GWEI } from "./aMempool.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -30,10 +29,12 @@ describe("A keeper behind a client's cap on fees", function () {
   async function start(count: number) {
     const owners = await openLoans(kept, count, 500);
     const cap = aFeeCap();
-    const node = aKeeper(kept, { tamper: cap.tamper });
+    const logged: object[] = [];
+    const log = { ...silentLogger, debug: (fields: object) => void logged.push(fields) };
+    const node = aKeeper(kept, { tamper: cap.tamper, log });
     await node.look();
     await kept.moveEther(130);
-    return { ...node, cap, owners };
+    return { ...node, cap, owners, logged };
   }
 
   for (const [gwei, least] of [
@@ -66,7 +67,7 @@ describe("A keeper behind a client's cap on fees", function () {
   });
 
   it("K11, K12: names the cap where no repayment fits, protects no loan, and goes on once the cap is raised", async () => {
-    const { look, keeper, advice, cap } = await start(1);
+    const { look, keeper, advice, cap, logged } = await start(1);
     await kept.supply(kept.borrower, "WETH", 5_000);
     await kept.borrow(kept.borrower, "USDC", 300_000);
     await kept.protect();
@@ -75,6 +76,7 @@ describe("A keeper behind a client's cap on fees", function () {
     await mineAt(1_200n);
     await look();
     expect(keeper.state.repayments).to.equal(0);
+    expect(logged.at(-1)).to.include({ event: "deleverager.looked", overCap: 1 });
     expect(advice()).to.include("One repayment takes about").and.include("--rpc.txfeecap");
     expect(await readHealthy()).to.nested.include({ isProtected: false, "keeper.stoppage": "FeeCap" });
 
@@ -83,44 +85,7 @@ describe("A keeper behind a client's cap on fees", function () {
     await look(12_000);
     await look(12_000);
     expect([keeper.state.repayments, advice()]).to.deep.equal([1, ""]);
+    expect(logged.at(-1)).to.include({ event: "deleverager.looked", overCap: 0 });
     expect((await readHealthy()).isProtected).to.equal(true);
-  });
-
-  it("logs with each look how many due loans exceed the cap", async () => {
-    const looks: object[] = [];
-    const log = { ...silentLogger, debug: (fields: object) => void looks.push(fields) };
-    await openLoans(kept, 2, 500);
-    const { look } = aKeeper(kept, { tamper: aFeeCap().tamper, log });
-    await look();
-    await kept.moveEther(130);
-
-    for (const [gwei, overCap] of [
-      [1_200n, 2],
-      [100n, 0],
-    ] as const) {
-      await mineAt(gwei);
-      await look(12_000);
-      expect(looks.at(-1)).to.include({ event: "deleverager.looked", overCap });
-    }
-  });
-
-  it("K2, K11: replaces a full batch that a block has left out by a smaller one at a higher tip", async () => {
-    await start(12);
-    const mempool = aMempool(connection, { suggested: GWEI, taken: 2n * GWEI });
-    const settings = { address: kept.address, router: kept.router, gasFeed: kept.aave.feeds.WETH };
-    const { keeper, liveBlock } = await aSteppedKeeper(connection, {
-      key: KEEPER_KEY,
-      multicall: kept.multicall,
-      settings,
-      tamper: aFeeCap(mempool.tamper).tamper,
-    });
-
-    for (let block = 0; block < 3; block++) {
-      await mempool.mine(200n * GWEI);
-      await liveBlock();
-    }
-    await keeper.close();
-
-    expect(keeper.state.repayments).to.be.within(5, 11);
   });
 });

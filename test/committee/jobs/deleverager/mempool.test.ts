@@ -75,20 +75,24 @@ describe("A keeper whose transactions wait for blocks", () => {
     const startCapped = (mempool: ReturnType<typeof aMempool>) =>
       start({ ...mempool, tamper: aFeeCap(mempool.tamper).tamper });
 
-    it("K11: shrinks its batch so that it can go on raising the tip", async () => {
-      await openLoans(kept, 12, 500);
-      await kept.moveEther(130);
-      const mempool = aMempool(connection, { ...USUAL, taken: 12n * GWEI });
-      const { keeper, liveBlock } = await startCapped(mempool);
+    for (const [gwei, mostBlocks, leastRepaid] of [
+      [2n, 3, 5],
+      [12n, 8, 1],
+    ] as const)
+      it(`K2, K11: shrinks its batch so that it can raise the tip to ${gwei} gwei`, async () => {
+        await openLoans(kept, 12, 500);
+        await kept.moveEther(130);
+        const mempool = aMempool(connection, { ...USUAL, taken: gwei * GWEI });
+        const { keeper, liveBlock } = await startCapped(mempool);
 
-      for (let block = 0; block < 8 && keeper.state.repayments === 0; block++) {
-        await mempool.mine(200n * GWEI);
-        await liveBlock();
-      }
-      await keeper.close();
+        for (let block = 0; block < mostBlocks && keeper.state.repayments === 0; block++) {
+          await mempool.mine(200n * GWEI);
+          await liveBlock();
+        }
+        await keeper.close();
 
-      expect(keeper.state.repayments).to.be.above(0);
-    });
+        expect(keeper.state.repayments).to.be.within(leastRepaid, 11);
+      });
 
     it("K12: serves no loan once it cannot outbid its own waiting transaction", async () => {
       await kept.supply(kept.borrower, "WETH", 5_000);

@@ -25,6 +25,13 @@ describe("A keeper and a loan with something in its way", () => {
     await link.connect(kept.stranger).approve(kept.pool, MaxUint256);
     await kept.aave.pool.connect(kept.stranger).supply(link, units, kept.borrower, 0);
   }
+  async function liquidate(): Promise<void> {
+    const { aave, tokens, keeper, borrower } = kept;
+
+    await (await kept.token("USDC")).connect(keeper).approve(kept.pool, MaxUint256);
+    await aave.pool.connect(keeper).liquidationCall(tokens.WETH, tokens.USDC, borrower, MaxUint256, false);
+  }
+
   const nameLink = () => kept.protect({ collaterals: [kept.tokens.WETH, kept.tokens.LINK] });
   const alertOnLink = () => [
     { pool: lowerHex(kept.pool), asset: lowerHex(kept.tokens.LINK), rule: "price-gap", isActive: true },
@@ -126,10 +133,7 @@ describe("A keeper and a loan with something in its way", () => {
     await look();
 
     await kept.moveEther(110);
-    await (await kept.token("USDC")).connect(kept.keeper).approve(kept.pool, MaxUint256);
-    await kept.aave.pool
-      .connect(kept.keeper)
-      .liquidationCall(kept.tokens.WETH, kept.tokens.USDC, kept.borrower, MaxUint256, false);
+    await liquidate();
     await look();
 
     expect(advice()).to.include(
@@ -150,10 +154,7 @@ describe("A keeper and a loan with something in its way", () => {
     await look();
 
     await kept.moveEther(110);
-    await (await kept.token("USDC")).connect(kept.keeper).approve(kept.pool, MaxUint256);
-    await kept.aave.pool
-      .connect(kept.keeper)
-      .liquidationCall(kept.tokens.WETH, kept.tokens.USDC, kept.borrower, MaxUint256, false);
+    await liquidate();
 
     const counts: [liquidated: number, isUnread: boolean][] = [];
     for (const answer of [[], new Error("The logs are down."), undefined, undefined]) {
@@ -175,10 +176,7 @@ describe("A keeper and a loan with something in its way", () => {
     await look();
 
     await kept.setPrice("WETH", 110);
-    await (await kept.token("USDC")).connect(kept.keeper).approve(kept.pool, MaxUint256);
-    await kept.aave.pool
-      .connect(kept.keeper)
-      .liquidationCall(kept.tokens.WETH, kept.tokens.USDC, kept.borrower, MaxUint256, false);
+    await liquidate();
     await kept.setPrice("WETH", 200);
     await look();
     expect(keeper.state.due).to.equal(0);

@@ -99,9 +99,15 @@ const expectBilled = ([gas]: readonly number[], billed: number): void => {
 };
 
 describe("The nodes' calls of an incentive gate", () => {
+  async function anAaveGate() {
+    const world = await deployAaveIncentives(connection);
+    const hooks = { incentives: [addressOf(world.gate)] };
+
+    return { ...world, hooks, play: await aRoundOf(hooks, world.score) };
+  }
+
   it("stop Aave's rewards at a high score, resume them in calm, and are sent only when they change something", async () => {
-    const { gate, score, emitted } = await deployAaveIncentives(connection);
-    const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
+    const { play, emitted } = await anAaveGate();
 
     for (const bps of [CALM, BETWEEN]) expect(await play(bps)).to.deep.include({ acts: [], problems: [] });
 
@@ -118,13 +124,14 @@ describe("The nodes' calls of an incentive gate", () => {
     expect((await play(CALM)).acts).to.deep.equal([]);
   });
 
-  it("are shown on Markets with the score that stopped the rewards", async () => {
-    const { gate, score } = await deployAaveIncentives(connection);
-    const hooks = { incentives: [addressOf(gate)] };
-    const play = await aRoundOf(hooks, score);
+  it("are shown on Markets as due until somebody makes them, and then with the score that stopped the rewards", async () => {
+    const { hooks, score, play } = await anAaveGate();
+
+    await score(HIGH);
+    const [due] = await readMarkets(hooks);
+    expect([due!.isUnusual, due!.ending.startsWith("They are due to stop")]).to.deep.equal([true, true]);
 
     await play(HIGH);
-
     const { title, cause, restriction } = (await readMarkets(hooks))[0]!;
     expect(title).to.match(/ are suspended$/);
     expect(restriction).to.equal("suspended");
@@ -132,8 +139,7 @@ describe("The nodes' calls of an incentive gate", () => {
   });
 
   it("count a calm round that begins the row anew", async () => {
-    const { gate, score, emitted } = await deployAaveIncentives(connection);
-    const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
+    const { play, emitted } = await anAaveGate();
 
     for (const bps of [HIGH, CALM, BETWEEN, ...Array<number>(DWELL).fill(CALM)]) await play(bps);
 
@@ -141,8 +147,7 @@ describe("The nodes' calls of an incentive gate", () => {
   });
 
   it("are not sent to a gate that has lost its say, and the node says so", async () => {
-    const { gate, score, manager, reward, dao } = await deployAaveIncentives(connection);
-    const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
+    const { play, manager, reward, dao } = await anAaveGate();
     await manager.setEmissionAdmin(reward, dao);
 
     for (const bps of [CALM, HIGH]) {
@@ -189,10 +194,8 @@ describe("The nodes' calls of an incentive gate", () => {
     });
 
   it("are missed aloud while a suspended gate's rewards have another admin's rate, and get no button", async () => {
-    const { gate, manager, reward, asset, score } = await deployAaveIncentives(connection);
+    const { gate, manager, reward, asset, hooks, play } = await anAaveGate();
     const owner = await ethers.provider.getSigner();
-    const hooks = { incentives: [addressOf(gate)] };
-    const play = await aRoundOf(hooks, score);
     await play(HIGH);
     await manager.setEmissionAdmin(reward, owner);
     await manager.setEmissionPerSecond(asset, [reward], [EMISSION]);
@@ -207,8 +210,7 @@ describe("The nodes' calls of an incentive gate", () => {
   });
 
   it("are missed aloud, already in calm, once the gate's market has another event", async () => {
-    const { gate, score, scripted, market } = await deployAaveIncentives(connection);
-    const play = await aRoundOf({ incentives: [addressOf(gate)] }, score);
+    const { play, scripted, market } = await anAaveGate();
     await scripted.list({ ...market, horizon: 72 * HOUR });
 
     expect((await play(CALM)).problems.join()).to.contain("its market has another event");
@@ -221,14 +223,6 @@ describe("The nodes' calls of an incentive gate", () => {
 
     const { acts, problems } = await play(CALM);
     expect([acts, problems.length]).to.deep.equal([["release"], 1]);
-  });
-
-  it("are shown as due on Markets until somebody makes them", async () => {
-    const { gate, score } = await deployAaveIncentives(connection);
-    await score(HIGH);
-
-    const [shown] = await readMarkets({ incentives: [addressOf(gate)] });
-    expect([shown!.isUnusual, shown!.ending.startsWith("They are due to stop")]).to.deep.equal([true, true]);
   });
 
   it("begin one period of a staking contract at a time, and none while the score is high", async () => {
@@ -248,9 +242,15 @@ describe("The nodes' calls of the treasury", () => {
     edges: [lowerHex(edgeId)],
   });
 
-  it("move the funds out and back within the daily cap, and cost nothing in calm", async () => {
+  async function aTreasury() {
     const treasury = await deployRebalancer(connection, { canFail: false });
-    const play = await aRoundOf({ treasury: [listEdge(treasury)] }, treasury.score);
+    const hooks = { treasury: [listEdge(treasury)] };
+
+    return { treasury, hooks, play: await aRoundOf(hooks, treasury.score) };
+  }
+
+  it("move the funds out and back within the daily cap, and cost nothing in calm", async () => {
+    const { treasury, play } = await aTreasury();
     for (const bps of [CALM, CALM, BETWEEN])
       expect(await play(bps)).to.deep.include({ acts: [], problems: [] });
 
@@ -415,9 +415,7 @@ describe("The nodes' calls of the treasury", () => {
   });
 
   it("wait quietly for a first score, but are missed without any score once their market's event has changed", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    const hooks = { treasury: [listEdge(treasury)] };
-    const play = await aRoundOf(hooks, treasury.score);
+    const { treasury, hooks, play } = await aTreasury();
     expect((await play(CALM, STATUS.unknown)).problems).to.deep.equal([]);
 
     await treasury.scripted.list({ ...treasury.market, horizon: 72 * HOUR });
@@ -427,9 +425,7 @@ describe("The nodes' calls of the treasury", () => {
   });
 
   it("are shown on Markets with the move that brought the funds to the refuge", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    const hooks = { treasury: [listEdge(treasury)] };
-    const play = await aRoundOf(hooks, treasury.score);
+    const { hooks, play } = await aTreasury();
 
     for (const bps of [HIGH, HIGH]) await play(bps);
 
@@ -440,8 +436,7 @@ describe("The nodes' calls of the treasury", () => {
   });
 
   it("go on to the refuge while the funds could not return, and say only that", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    const play = await aRoundOf({ treasury: [listEdge(treasury)] }, treasury.score);
+    const { treasury, play } = await aTreasury();
     await treasury.from.setLimits(0, MaxUint256);
 
     for (const bps of [HIGH, HIGH]) await play(bps);
@@ -453,8 +448,7 @@ describe("The nodes' calls of the treasury", () => {
   });
 
   it("count high rounds under a cap of 0, so that the funds leave in the round in which it is raised", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    const play = await aRoundOf({ treasury: [listEdge(treasury)] }, treasury.score);
+    const { treasury, play } = await aTreasury();
     await treasury.asDao.lowerTotalCap(0);
     for (const bps of [HIGH, HIGH]) await play(bps);
 
@@ -465,9 +459,7 @@ describe("The nodes' calls of the treasury", () => {
   });
 
   it("are shown as due on Markets while a vault refuses them", async () => {
-    const treasury = await deployRebalancer(connection, { canFail: false });
-    const hooks = { treasury: [listEdge(treasury)] };
-    const play = await aRoundOf(hooks, treasury.score);
+    const { treasury, hooks, play } = await aTreasury();
     await treasury.from.setFault(FAULTS["refuses to move"]);
 
     for (const bps of [HIGH, HIGH]) await play(bps);

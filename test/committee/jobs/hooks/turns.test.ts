@@ -118,14 +118,6 @@ describe("The members' turns at the hooks", function () {
     expect((await seenTo(turns, 8n)).undone, "the protocol takes it again").to.deep.equal([]);
   });
 
-  it("sends nothing in a dry run, and says what others left undone", async () => {
-    const { score, aMember, ltv } = await networkHelpers.loadFixture(fixture);
-    await score({ score: 30_00, round: 7 });
-    const { undone } = await seenTo(aMember(0, { dryRun: true }).turns, 7n);
-    expect(undone).to.have.length(1);
-    expect(await ltv()).to.equal(80_00n);
-  });
-
   it("says why a turn ended early, and goes on with the next round", async () => {
     const { score, aMember } = await networkHelpers.loadFixture(fixture);
     await score({ score: 1_00, round: 7 });

@@ -14,6 +14,8 @@ import { openSqliteStore } from "../../../../committee/store/sqlite.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { aFeeCap } from "../deleverager/aFeeCap.ts";
 
+const ALWAYS_REVERTS = "0x5f5ffd";
+
 /** Writes 1 into so many new slots, which takes 22,100 gas each. */
 const writeSlots = (count: number): string =>
   `0x${Array.from({ length: count }, (_, slot) => `600160${slot.toString(16).padStart(2, "0")}55`).join("")}`;
@@ -44,7 +46,11 @@ async function setUp(gwei: string, slots: readonly number[]) {
   return {
     calls,
     sending,
-    deliver: (some: readonly KeepingCall[]) => deliver(some, 1n, deps as unknown as KeepingDeps),
+    wallet,
+    provider,
+    networkHelpers,
+    deliver: (some: readonly KeepingCall[], overrides: Partial<KeepingDeps> = {}) =>
+      deliver(some, 1n, { ...deps, ...overrides } as unknown as KeepingDeps),
     readMade: () =>
       Promise.all(
         calls.map(async ({ target }) => BigInt(await ethers.provider.getStorage(target, 0)) === 1n),
@@ -90,5 +96,23 @@ describe("The ledger's calls behind a client's cap on fees", function () {
     expect(await deliver(calls.slice(0, 1)).catch(messageOf)).to.include("--rpc.txfeecap");
     expect(await readMade()).to.deep.equal([false, true]);
     expect(sending.describe()).to.include("--rpc.txfeecap");
+  });
+});
+
+describe("A call of the ledger that reverts in its block", () => {
+  it("does not count as mined", async () => {
+    const { calls, deliver, wallet, provider, networkHelpers } = await setUp("1", [2]);
+    await provider.request({ method: "evm_setAutomine", params: [false] });
+
+    // The state changes between simulation and block, as when another keeper is first.
+    const sendWhenIdle: typeof wallet.sendWhenIdle = async (...call) => {
+      const sent = await wallet.sendWhenIdle(...call);
+      await networkHelpers.setCode(calls[0]!.target, ALWAYS_REVERTS);
+      await networkHelpers.mine();
+
+      return sent;
+    };
+
+    expect((await deliver(calls, { wallet: { ...wallet, sendWhenIdle } })).outcome).to.equal("reverted");
   });
 });

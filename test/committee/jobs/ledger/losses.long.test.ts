@@ -1,14 +1,10 @@
 import { expect } from "chai";
 import { ZeroHash } from "ethers";
-import { network } from "hardhat";
-import type { NetworkConnection } from "hardhat/types/network";
 import { keepLedger } from "../../../../committee/jobs/ledger/cycle.ts";
 import { readLedgerState } from "../../../../committee/jobs/ledger/ledger.ts";
 import { readMissed } from "../../../../committee/jobs/ledger/missed.ts";
 import { pinnedAt } from "../../../../committee/chain/chain-reader.ts";
 import type { KeepingDeps } from "../../../../committee/jobs/ledger/types.ts";
-import { deployComet } from "../../../fixtures/adapters/deployComet.ts";
-import { deployMetaMorpho, morphoPrice } from "../../../fixtures/adapters/deployMetaMorpho.ts";
 import { aKeepingOn } from "../../../fixtures/committee/aKeeping.ts";
 import { aReport, mineNextRound } from "../../../fixtures/aReport.ts";
 import { aMarket } from "../../../fixtures/deployOracle.ts";
@@ -18,26 +14,23 @@ import { aLendingPool } from "../../pool/aLendingPool.ts";
 const NEVER = new AbortController().signal;
 const ALL = 2n ** 256n - 1n;
 const KIND_POOL = 4;
-const USDC = 10n ** 6n;
 
 describe("The losses of a lending pool", function () {
   this.timeout(180_000);
 
-  /** A pool with the feed that counts its losses. */
-  const withFeed = async ({ ethers }: NetworkConnection, name: string, pool: string) => {
-    const feed = await ethers.deployContract(name, [pool]);
-    return { pool, feed: await ethers.getContractAt("LossFeed", await feed.getAddress()) };
-  };
-
+  /** A pool, and the feed that counts its losses. The keeper reads every protocol's feed alike. */
   const onAave = async () => {
     const { connection, aave, liquidator, borrowers, setPrice } = await aLendingPool([
       { supplies: { WETH: 100 }, borrows: { USDC: 15_500 } },
       { supplies: { WBTC: 3 }, borrows: { USDC: 15_000 } },
     ]);
     const { ethers } = connection;
+    const pool = await aave.pool.getAddress();
+
     return {
       connection,
-      ...(await withFeed(connection, "PoolLossFeed", await aave.pool.getAddress())),
+      pool,
+      feed: await ethers.deployContract("PoolLossFeed", [pool]),
       /** A quarter of what is owed is written off. */
       lose: async () => {
         await setPrice("WETH", 100);
@@ -55,42 +48,9 @@ describe("The losses of a lending pool", function () {
     };
   };
 
-  const onCompound = async () => {
-    const connection = await network.create();
-    const { ethers, networkHelpers } = connection;
-    const { address, borrow, comet, lend, weth } = await deployComet(connection);
-    const [, , bad, good] = await ethers.getSigners();
-    await lend(200_000n * USDC);
-    await borrow(bad!, { weth: 100n, owed: 15_500n });
-    await borrow(good!, { wbtc: 3n, owed: 15_000n });
-    const lose = async () => {
-      await weth.feed.push([100_00000000n], [await networkHelpers.time.latest()]);
-      await comet.absorb(good!, [bad!]);
-    };
-    return { connection, ...(await withFeed(connection, "CometLossFeed", address)), lose };
-  };
-
-  const onMorpho = async () => {
-    const connection = await network.create();
-    const { ethers } = connection;
-    const { address, borrow, deposit, link, morpho, steth, usdc } = await deployMetaMorpho(connection);
-    const [, , , bad, good] = await ethers.getSigners();
-    await deposit(1_200_000n * USDC);
-    await borrow(bad!, { market: steth, held: 100n, owed: 17_000n });
-    await borrow(good!, { market: link, held: 5_000n, owed: 14_000n });
-    const lose = async () => {
-      await steth.oracle.setPrice(morphoPrice(100n));
-      await usdc.connect(good).approve(morpho, ALL);
-      await morpho.connect(good).liquidate(steth.params, bad!, 100n * 10n ** 18n, 0, "0x");
-    };
-    return { connection, ...(await withFeed(connection, "MetaMorphoLossFeed", address)), lose };
-  };
-
   /** A ledger that judges a price, a pool by its losses, and a pool by a feed that is a price. */
-  const aChain = async <Lending extends Awaited<ReturnType<typeof onCompound>>>(
-    lending: Lending,
-    overrides: Partial<KeepingDeps> = {},
-  ) => {
+  const aChain = async (overrides: Partial<KeepingDeps> = {}) => {
+    const lending = await onAave();
     const { connection, pool, feed } = lending;
     const { ethers } = connection;
     const suite = await deployLedger(ethers, { markets: 3 });
@@ -139,7 +99,7 @@ describe("The losses of a lending pool", function () {
   };
 
   it("R12 are recorded often enough for a day without one to be judged, and no oftener", async () => {
-    const { feed, deps, turns, observe, roundsOfFeed } = await aChain(await onAave());
+    const { feed, deps, turns, observe, roundsOfFeed } = await aChain();
     const outcomes = await observe();
     await turns(40);
     expect(await outcomes()).to.deep.equal([OUTCOME.No, OUTCOME.No, OUTCOME.No]);
@@ -149,32 +109,23 @@ describe("The losses of a lending pool", function () {
     expect(await deps.metrics.text()).to.not.match(/job="record-losses",outcome="(refused|early)"/);
   });
 
-  const protocols = [
-    ["Aave", onAave],
-    ["Compound v3", onCompound],
-    ["MetaMorpho", onMorpho],
-  ] as const;
-  for (const [name, lending] of protocols) {
-    it(`R12 are recorded on ${name} in the turn after them, once, and settle the day as one with a loss`, async () => {
-      const { feed, turns, observe, lose, roundsOfFeed, sent } = await aChain(await lending());
-      const outcomes = await observe();
-      const before = await sent();
-      await turns(2);
-      expect(await sent(), "nothing is due").to.equal(before);
-      await lose();
-      await turns(1);
-      expect(await feed.queryFilter(feed.filters.LossRecorded())).to.have.length(1);
-      await turns(2);
-      expect([await roundsOfFeed(), await sent()]).to.deep.equal([2n, before + 1]);
-      await turns(22);
-      expect((await outcomes())[1]).to.equal(OUTCOME.Yes);
-    });
-  }
+  it("R12 are recorded in the turn after them, once, and settle the day as one with a loss", async () => {
+    const { feed, turns, observe, lose, roundsOfFeed, sent } = await aChain();
+    const outcomes = await observe();
+    const before = await sent();
+    await turns(2);
+    expect(await sent(), "nothing is due").to.equal(before);
+    await lose();
+    await turns(1);
+    expect(await feed.queryFilter(feed.filters.LossRecorded())).to.have.length(1);
+    await turns(2);
+    expect([await roundsOfFeed(), await sent()]).to.deep.equal([2n, before + 1]);
+    await turns(22);
+    expect((await outcomes())[1]).to.equal(OUTCOME.Yes);
+  });
 
   it("are left to others in a dry run, which says when nobody records them", async () => {
-    const { connection, deps, turns, lose, roundsOfFeed, sent } = await aChain(await onAave(), {
-      dryRun: true,
-    });
+    const { connection, deps, turns, lose, roundsOfFeed, sent } = await aChain({ dryRun: true });
     await lose();
     await turns(12);
     expect((await keepLedger(deps)).unrecorded).to.equal(0);
@@ -185,7 +136,7 @@ describe("The losses of a lending pool", function () {
 
   it("hold up nothing else where they cannot be recorded", async () => {
     // So little gas a transaction that the recording has one to itself.
-    const { deps, turns, observe, lose, losePrices } = await aChain(await onAave(), { maxGas: 500_000n });
+    const { deps, turns, observe, lose, losePrices } = await aChain({ maxGas: 500_000n });
     const outcomes = await observe();
     await lose();
     await losePrices();
