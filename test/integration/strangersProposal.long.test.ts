@@ -1,15 +1,11 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import type { Preview } from "../../committee/page/propose/types.ts";
-import type { PageState } from "../../committee/page/types.ts";
-import { FIVE, withWatchingNodes } from "../committee/jobs/tripwires/watchingNodes.ts";
+import { FIVE } from "../committee/jobs/tripwires/watchingNodes.ts";
 import { STRANGER, call } from "../committee/proposals/aProposal.ts";
 import { HOUR, beginHourAfter, eventually } from "../fixtures/committee/aCommittee.ts";
 import { deployGovernedChain, startGovernedCommittee } from "../fixtures/committee/aGovernedCommittee.ts";
-import { CLASS, deployGovernance } from "../fixtures/deployGovernance.ts";
+import { CLASS } from "../fixtures/deployGovernance.ts";
 import type { Action, Proposal } from "../fixtures/deployGovernance.ts";
-import { RUNG } from "../fixtures/deployHooks.ts";
-import { PROPOSAL_EVENT } from "../fixtures/deployProposalOracle.ts";
 
 const SIGNATURES = [
   "f(uint8[999999999])",
@@ -55,63 +51,5 @@ describe("Real nodes that meet a proposal with an enormous signature", function 
     } finally {
       await committee.close();
     }
-  });
-
-  describe("on a watched pool", () => {
-    const { made, nodes, section, start, mine, depeg, sent } = withWatchingNodes();
-
-    it("call it malformed, also in a preview, and freeze a market", async () => {
-      const { connection, committee, oracle } = made.world;
-      const { ethers } = connection;
-      await ethers.provider.send("evm_setAutomine", [true]);
-
-      const [admin] = await ethers.getSigners();
-      const terms = [committee, await oracle.roundLength(), await oracle.maxAge(), admin, admin];
-      const proposalOracle = await ethers.deployContract("ProposalOracle", terms as never);
-      const dao = await deployGovernance(connection, { oracle: proposalOracle });
-      const { threshold, horizon, referenceFeed } = PROPOSAL_EVENT;
-      await proposalOracle.register(dao.governor, threshold, horizon, referenceFeed);
-
-      const action = carry(await dao.timelock.getAddress(), SIGNATURES[0]!);
-      await dao.propose([action]);
-      await dao.time.increase(HOUR);
-      await ethers.provider.send("evm_setAutomine", [false]);
-
-      const proposals = {
-        oracle: proposalOracle.target,
-        governors: [{ governor: dao.governor.target, name: "DAO" }],
-      };
-      await start(FIVE, section(), undefined, { proposals, page: { listen: "127.0.0.1:0" } });
-
-      const readVotes = async (): Promise<PageState["votes"]> =>
-        ((await (await fetch(`http://${nodes[0]!.pageAddress!}/api/state`)).json()) as Partial<PageState>)
-          .votes ?? [];
-      await eventually("it is reviewed", async () => (await readVotes()).length > 0);
-
-      const [vote] = await readVotes();
-      expect(vote?.why.join()).to.contain("too large to be read");
-
-      const preview = async (call: object): Promise<Response> => {
-        const calls = JSON.stringify([{ to: action.target, ...call }]);
-        const body = JSON.stringify({
-          governor: dao.governor.target,
-          title: "A draft",
-          text: "",
-          lines: [],
-          calls,
-        });
-
-        return fetch(`http://${nodes[0]!.pageAddress!}/api/preview`, { method: "POST", body });
-      };
-      expect(((await (await preview({ data: action.data })).json()) as Preview).vote.review.class).to.equal(
-        "Strict",
-      );
-      expect((await preview({ signature: SIGNATURES[1], data: "0x" })).status).to.equal(400);
-
-      await depeg();
-      await sent();
-      await mine();
-      expect(await made.world.rungOf()).to.equal(RUNG.freeze);
-    });
   });
 });

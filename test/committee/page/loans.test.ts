@@ -6,6 +6,7 @@ import { effectOnLoans } from "../../../committee/proposals/simulation/loans.ts"
 import type { LoansState } from "../../../committee/page/types.ts";
 import { toPoolBook } from "../../../committee/pool/aave/loans.ts";
 import { NEVER, aLendingPool } from "../pool/aLendingPool.ts";
+import { aCall } from "../proposals/aJudgedCall.ts";
 
 describe("A proposal's effect on the loans of a real Aave market", function () {
   this.timeout(120_000);
@@ -25,14 +26,7 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
       105_00,
     ] as never) as Hex;
     const target = lowerHex(await aave.configurator.getAddress());
-    const action = {
-      target,
-      calldata,
-      value: 0n,
-      signature: null,
-      encoding: "selector",
-      delegatecall: false,
-    } as const;
+    const action = aCall(target, calldata);
     const multicall = lowerHex(await (await connection.ethers.deployContract("Multicall3")).getAddress());
     const block = await rpc.head(NEVER);
     const pool = lowerHex(await aave.pool.getAddress());
@@ -55,10 +49,6 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
       signal: NEVER,
     });
   };
-
-  it("finds nothing where the terms stay as they are", async () => {
-    expect(await effectOf(80_00, 83_00)).to.include({ loans: 7, dueLoans: 0, dueUsd: 0, borrowableUsd: 0 });
-  });
 
   it("tells a harm, but no all-clear, from loans that do not add up to the pool's debt", async () => {
     expect(await effectOf(80_00, 83_00, false)).to.equal(null);
@@ -101,7 +91,7 @@ describe("A proposal's effect on the loans of a real Aave market", function () {
 
   it("finds how much more can be borrowed, and leaves nothing behind", async () => {
     expect((await effectOf(82_00, 84_00))!.borrowableUsd).to.be.above(0);
-    expect(await effectOf(80_00, 83_00)).to.include({ borrowableUsd: 0 });
+    expect(await effectOf(80_00, 83_00)).to.include({ loans: 7, dueLoans: 0, dueUsd: 0, borrowableUsd: 0 });
   });
 
   it("says nothing where the calls revert", async () => {

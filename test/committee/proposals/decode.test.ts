@@ -4,17 +4,11 @@ import { decodeActions, flatten, MOST_LEVELS } from "../../../committee/proposal
 import type { ProposalAction } from "../../../committee/proposals/snapshot.ts";
 import { effectsOf } from "../../../committee/proposals/effects/called.ts";
 import { describeCalls } from "../../../committee/proposals/effects/list.ts";
+import { WRAPPERS } from "../../../research/proposals/wrappers.ts";
+import { aCall } from "./aJudgedCall.ts";
 import { STRANGER, TOKEN, VAULT, aProposal, address, call } from "./aProposal.ts";
 
-const raw = (overrides: Partial<ProposalAction>): ProposalAction => ({
-  target: VAULT,
-  value: 0n,
-  signature: null,
-  calldata: "0x",
-  encoding: "selector",
-  delegatecall: false,
-  ...overrides,
-});
+const raw = (overrides: Partial<ProposalAction>): ProposalAction => ({ ...aCall(VAULT, "0x"), ...overrides });
 
 /** Problems of everything in one action, as code and sentence. */
 const problems = (overrides: Partial<ProposalAction>): string[] =>
@@ -143,87 +137,9 @@ describe("decodeActions", () => {
   });
 
   describe("calls within calls", () => {
-    const batches: readonly [string, `0x${string}`][] = [
-      ["multicall", call("multicall(bytes[])", [takeover])],
-      ["Multicall3", call("aggregate3((address,bool,bytes)[])", [[VAULT, true, takeover]])],
-      [
-        "a timelock's batch",
-        call(
-          "scheduleBatch(address[],uint256[],bytes[],bytes32,bytes32,uint256)",
-          [VAULT],
-          [0],
-          [takeover],
-          id("a"),
-          id("b"),
-          0,
-        ),
-      ],
-      [
-        "a timelock's execution",
-        call("execute(address,uint256,bytes,bytes32,bytes32)", VAULT, 0, takeover, id("a"), id("b")),
-      ],
-      [
-        "Compound's timelock",
-        call(
-          "queueTransaction(address,uint256,string,bytes,uint256)",
-          VAULT,
-          0,
-          "transferOwnership(address)",
-          `0x${takeover.slice(10)}`,
-          1,
-        ),
-      ],
-      [
-        "Aave's cross-chain queue",
-        call(
-          "queue(address[],uint256[],string[],bytes[],bool[])",
-          [VAULT],
-          [0],
-          ["transferOwnership(address)"],
-          [`0x${takeover.slice(10)}`],
-          [false],
-        ),
-      ],
-      [
-        "a Safe",
-        call(
-          "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)",
-          VAULT,
-          0,
-          takeover,
-          0,
-          0,
-          0,
-          0,
-          VAULT,
-          VAULT,
-          "0x",
-        ),
-      ],
-      [
-        "MultiSend",
-        call(
-          "multiSend(bytes)",
-          `0x00${VAULT.slice(2)}${"0".repeat(64)}${((takeover.length - 2) / 2).toString(16).padStart(64, "0")}${takeover.slice(2)}`,
-        ),
-      ],
-      [
-        "an Aragon script",
-        call(
-          "forward(bytes)",
-          `0x00000001${VAULT.slice(2)}${((takeover.length - 2) / 2).toString(16).padStart(8, "0")}${takeover.slice(2)}`,
-        ),
-      ],
-      [
-        "another proposal",
-        call("propose(address[],uint256[],bytes[],string)", [VAULT], [0], [takeover], "nothing to see"),
-      ],
-      ["a proxy's upgrade", call("upgradeToAndCall(address,bytes)", VAULT, takeover)],
-      ["a batch in a batch", call("multicall(bytes[])", [call("multicall(bytes[])", [takeover])])],
-    ];
-    for (const [name, calldata] of batches) {
+    for (const [name, wrap] of WRAPPERS) {
       it(`looks through ${name}`, () => {
-        const kinds = effects({ calldata }).filter(([, kind]) => kind === "control");
+        const kinds = effects({ calldata: wrap(VAULT, takeover) }).filter(([, kind]) => kind === "control");
         expect(kinds).to.have.lengthOf(1);
         expect(kinds[0]?.[2]).to.equal(STRANGER);
         expect(kinds[0]?.[0]).to.match(/^1\.1/);

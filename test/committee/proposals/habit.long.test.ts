@@ -1,13 +1,12 @@
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, parseEther } from "ethers";
-import { accountOf } from "../../../committee/proposals/effects/list.ts";
-import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
 import { classOf, scoreDangers } from "../../../committee/proposals/score.ts";
 import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
 import type { ProposalAction, ProposalJson } from "../../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { createDice } from "../../simulator/dice.ts";
 import type { Dice } from "../../simulator/dice.ts";
+import { aCall, judge } from "./aJudgedCall.ts";
 import { call } from "./aProposal.ts";
 
 const SEEDS = 200;
@@ -15,15 +14,6 @@ const SEEDS = 200;
 const [SENDER, TREASURY, USDC, PAYEE] = ["b1", "b2", "b3", "b4"].map(
   (byte): Hex => `0x${byte.repeat(20)}`,
 ) as [Hex, Hex, Hex, Hex];
-
-const anAction = (target: Hex, calldata: Hex, value = 0n): ProposalAction => ({
-  target,
-  calldata,
-  value,
-  signature: null,
-  encoding: "selector",
-  delegatecall: false,
-});
 
 /** Venus keeps each function's signature apart from its arguments. */
 function throughVenus(signature: string, ...args: unknown[]): ProposalAction {
@@ -33,17 +23,17 @@ function throughVenus(signature: string, ...args: unknown[]): ProposalAction {
     lists,
   );
 
-  return anAction(SENDER, call("execute(uint16,bytes,bytes,address)", 101, message, "0x", ZeroAddress));
+  return aCall(SENDER, call("execute(uint16,bytes,bytes,address)", 101, message, "0x", ZeroAddress));
 }
 
 type Route = (signature: string, ...args: unknown[]) => ProposalAction;
 
 const ROUTES: readonly Route[] = [
-  (...made) => anAction(TREASURY, call(...made)),
+  (...made) => aCall(TREASURY, call(...made)),
   throughVenus,
-  (...made) => anAction(SENDER, call("sendMessage(address,bytes,uint32)", TREASURY, call(...made), 1)),
-  (...made) => anAction(SENDER, call("dispatchFar(address,bytes)", TREASURY, call(...made))),
-  (...made) => anAction(SENDER, call("post(bytes)", `0x01${call(...made).slice(2)}`)),
+  (...made) => aCall(SENDER, call("sendMessage(address,bytes,uint32)", TREASURY, call(...made), 1)),
+  (...made) => aCall(SENDER, call("dispatchFar(address,bytes)", TREASURY, call(...made))),
+  (...made) => aCall(SENDER, call("post(bytes)", `0x01${call(...made).slice(2)}`)),
 ];
 
 const PAYMENTS: readonly ((amount: bigint) => Parameters<Route>)[] = [
@@ -54,29 +44,10 @@ const PAYMENTS: readonly ((amount: bigint) => Parameters<Route>)[] = [
   (amount) => ["setBorrowCap(address,uint256)", USDC, amount],
 ];
 
-function snapshotAfter(
-  past: readonly ProposalAction[],
-  action: ProposalAction,
-  known: Partial<ProposalJson> = {},
-) {
-  return snapshotNewProposal({
-    dao: "Harbour",
-    actions: [{ ...action, value: String(action.value) }],
-    precedent: precedentOf(
-      [action],
-      past.map((one) => [one]),
-    ),
-    ...known,
-  });
-}
-
-const classAfter = (past: readonly ProposalAction[], action: ProposalAction) =>
-  classOf(scoreDangers(snapshotAfter(past, action)).scoreBps);
+const classAfter = (past: readonly ProposalAction[], action: ProposalAction) => judge(action, past).riskClass;
 
 const sentencesOf = (action: ProposalAction, known: Partial<ProposalJson> = {}): string =>
-  accountOf(snapshotAfter([], action, known))!
-    .effects.map(({ sentence }) => sentence)
-    .join("; ");
+  judge(action, [], known).words;
 
 /** The DAO has made a payment a few times, and perhaps the harmful call too. */
 const aPast = (dice: Dice, usual: ProposalAction, harmful: ProposalAction): ProposalAction[] =>
@@ -110,15 +81,15 @@ describe("What a DAO has done before", () => {
   });
 
   it("clears no exact repetition of an unknown call", () => {
-    const usual = anAction(TREASURY, call("harvestFor(address,bool)", USDC, true));
+    const usual = aCall(TREASURY, call("harvestFor(address,bool)", USDC, true));
 
     expect(classAfter([usual, usual], usual)).to.equal("Elevated");
   });
 
   it("is not needed for an unread call beside a payment to stay Elevated", () => {
     const actions = [
-      anAction(TREASURY, call("fund()")),
-      anAction(USDC, call("transfer(address,uint256)", PAYEE, 5)),
+      aCall(TREASURY, call("fund()")),
+      aCall(USDC, call("transfer(address,uint256)", PAYEE, 5)),
     ];
     const snapshot = snapshotNewProposal({
       dao: "Harbour",
@@ -138,9 +109,9 @@ describe("The words for a call of Venus", () => {
 
   it("give a cap of 0 no meaning that another protocol has", () => {
     expect(
-      sentencesOf(anAction(SENDER, call("_setMarketBorrowCaps(address[],uint256[])", [USDC], [0]))),
+      sentencesOf(aCall(SENDER, call("_setMarketBorrowCaps(address[],uint256[])", [USDC], [0]))),
     ).to.contain("to 0 (that allows nothing on Venus, and lifts the cap on Compound v2)");
-    expect(sentencesOf(anAction(SENDER, call("setBorrowCap(address,uint256)", USDC, 0)))).to.contain(
+    expect(sentencesOf(aCall(SENDER, call("setBorrowCap(address,uint256)", USDC, 0)))).to.contain(
       "to 0 (on Aave that means no limit)",
     );
   });
@@ -153,13 +124,11 @@ describe("The words for a call of Venus", () => {
       PAYEE,
     );
 
-    expect(sentencesOf(anAction(SENDER, grant))).to.contain(
-      `power over every contract that ${SENDER} guards`,
-    );
+    expect(sentencesOf(aCall(SENDER, grant))).to.contain(`power over every contract that ${SENDER} guards`);
   });
 
   it("name the currency by the chain, and guess none", () => {
-    const payment = anAction(PAYEE, "0x", parseEther("15"));
+    const payment = aCall(PAYEE, "0x", parseEther("15"));
     const remote = throughVenus("withdrawTreasuryNative(uint256,address)", parseEther("15"), PAYEE);
 
     expect(sentencesOf(payment, { chainId: 56 })).to.contain("15 BNB");

@@ -1,11 +1,8 @@
 import { expect } from "chai";
 import { AbiCoder, ZeroHash, concat, toBeHex, zeroPadValue } from "ethers";
-import { accountOf } from "../../../committee/proposals/effects/list.ts";
-import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
-import { classOf, scoreDangers } from "../../../committee/proposals/score.ts";
-import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
 import type { ProposalJson } from "../../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
+import { aCall, judge } from "./aJudgedCall.ts";
 import { call } from "./aProposal.ts";
 
 const TARGET: Hex = `0x${"c1".repeat(20)}`;
@@ -27,26 +24,10 @@ const setOptions = (options: string): Hex =>
   call("setEnforcedOptions((uint32,uint16,bytes)[])", [[BASE, 1, options]]);
 
 /** Judges a call that the DAO has made twice before. */
-function judge(calldata: Hex, known: Partial<ProposalJson> = {}) {
-  const action = {
-    target: TARGET,
-    calldata,
-    signature: null,
-    encoding: "selector",
-    delegatecall: false,
-  } as const;
-  const made = [{ ...action, value: 0n }];
-  const snapshot = snapshotNewProposal({
-    dao: "Harbour",
-    actions: [action],
-    precedent: precedentOf(made, [made, made]),
-    ...known,
-  });
+function judgeRepeated(calldata: Hex, known: Partial<ProposalJson> = {}) {
+  const action = aCall(TARGET, calldata);
 
-  return {
-    riskClass: classOf(scoreDangers(snapshot).scoreBps),
-    words: accountOf(snapshot)!.effects[0]?.sentence,
-  };
+  return judge(action, [action, action], known);
 }
 
 const CASES: readonly (readonly [calldata: Hex, riskClass: string, words: string])[] = [
@@ -127,13 +108,13 @@ const CASES: readonly (readonly [calldata: Hex, riskClass: string, words: string
 describe("A configuration call of LayerZero", () => {
   for (const [calldata, riskClass, words] of CASES)
     it(`is ${riskClass}: ${words.replaceAll(/(0x)?[0-9a-f]{40,}/g, "…")}`, () => {
-      expect(judge(calldata).words).to.contain(words);
-      expect(judge(calldata).riskClass).to.equal(riskClass);
+      expect(judgeRepeated(calldata).words).to.contain(words);
+      expect(judgeRepeated(calldata).riskClass).to.equal(riskClass);
     });
 
   it("does not take a peer on another chain for the DAO's own account of the same address", () => {
     const accounts = { governor: OTHER, executor: OTHER, treasury: [] };
 
-    expect(judge(setPeer(OTHER), { accounts }).riskClass).to.equal("Strict");
+    expect(judgeRepeated(setPeer(OTHER), { accounts }).riskClass).to.equal("Strict");
   });
 });

@@ -1,13 +1,10 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { knownFunctions } from "../../../committee/proposals/decode/functions.ts";
-import { accountOf } from "../../../committee/proposals/effects/list.ts";
-import { precedentOf } from "../../../committee/proposals/effects/precedent.ts";
-import { classOf, scoreDangers } from "../../../committee/proposals/score.ts";
-import { snapshotNewProposal } from "../../../committee/proposals/snapshot.ts";
-import type { ProposalAction, ProposalJson } from "../../../committee/proposals/snapshot.ts";
+import type { ProposalAction } from "../../../committee/proposals/snapshot.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import { PROXY, RECEIVER, WRAPPERS } from "../../../research/proposals/wrappers.ts";
+import { aCall, judge } from "./aJudgedCall.ts";
 import { call } from "./aProposal.ts";
 
 const CARRIER: Hex = `0x${"b1".repeat(20)}`;
@@ -20,39 +17,11 @@ const UNREAD_PAYMENT = call("payOut(address,uint256)", THIEF, 10n ** 27n);
 /** Outside delegated code, habit clears a call like this one. */
 const UNREAD_HARVEST = call("harvestFor(address)", THIEF);
 
-const anAction = (calldata: Hex, target = CARRIER): ProposalAction => ({
-  target,
-  calldata,
-  value: 0n,
-  signature: null,
-  encoding: "selector",
-  delegatecall: false,
-});
+const anAction = (calldata: Hex, target = CARRIER): ProposalAction => aCall(target, calldata);
 
 const upgradeWith = (data: Hex): Hex => call("upgradeToAndCall(address,bytes)", CODE, data);
 const acrossBridge = ({ target, calldata }: ProposalAction): ProposalAction =>
   anAction(call("sendMessage(address,bytes,uint32)", target, calldata, 1), BRIDGE);
-
-function judge(
-  action: ProposalAction,
-  past: readonly ProposalAction[] = [],
-  known: Partial<ProposalJson> = {},
-) {
-  const executed = past.map((one) => [one]);
-  const snapshot = snapshotNewProposal({
-    dao: "Harbour",
-    actions: [{ ...action, value: "0" }],
-    precedent: precedentOf([action], executed),
-    ...known,
-  });
-  const { effects } = accountOf(snapshot)!;
-
-  return {
-    effects,
-    riskClass: classOf(scoreDangers(snapshot).scoreBps),
-    words: effects.map(({ sentence }) => sentence).join("; "),
-  };
-}
 
 /** The wrappers that make a delegatecall, and the contract whose storage that changes. */
 function findStorage(wrapper: string): Hex | undefined {

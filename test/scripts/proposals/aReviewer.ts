@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BaseContract } from "ethers";
 import type { NetworkConnection } from "hardhat/types/network";
+import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { Hex } from "../../../committee/lib/hex.ts";
 import type { Chain } from "../../../scripts/command-line/chain.ts";
@@ -10,12 +11,33 @@ import { choose } from "../../../scripts/proposals/choose.ts";
 import type { ReadingOptions } from "../../../scripts/proposals/commands.ts";
 import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
 import type { Review } from "../../../scripts/proposals/reviewer.ts";
+import { aCall } from "../../committee/proposals/aJudgedCall.ts";
 import { NEVER } from "../../committee/proposals/chain/aChainOfLogs.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Action } from "../../fixtures/deployGovernance.ts";
 
 export const addressOf = ({ target }: BaseContract): Hex => lowerHex(target as string);
+
+/** What the command `review` opens, with its default options. */
+export function openTestReviewer(
+  rpc: Rpc,
+  sender: Hex,
+  given: Partial<ReadingOptions> & { readonly cache: string; readonly multicall: Hex },
+) {
+  const pin: Chain["pin"] = async () => {
+    const block = await rpc.head(NEVER);
+    return { block, at: { reader: rpc, multicall: given.multicall, blockHash: block.hash, signal: NEVER } };
+  };
+  const options = { governor: sender, treasury: [], token: [], loans: false, json: false };
+
+  return openReviewer({ chainId: 31_337, rpc, signal: NEVER, pin }, sender, {
+    ...options,
+    sourcify: undefined,
+    "from-block": undefined,
+    ...given,
+  });
+}
 
 /**
  * What `review --governor` does at the newest block, or `review --safe` for an account's address.
@@ -30,27 +52,12 @@ export async function aReviewer(
   const multicall = addressOf(await ethers.deployContract("Multicall3"));
 
   async function open(tamper?: Tamper) {
-    const rpc = hardhatRpc(provider, undefined, tamper);
-    const pin: Chain["pin"] = async () => {
-      const block = await rpc.head(NEVER);
-      return { block, at: { reader: rpc, multicall, blockHash: block.hash, signal: NEVER } };
-    };
-
     const cache = mkdtempSync(join(tmpdir(), "breakwater-reviewer-"));
-    const options = {
+    const reviewer = await openTestReviewer(hardhatRpc(provider, undefined, tamper), governor, {
       governor: typeof sender === "string" ? undefined : governor,
-      treasury: [],
-      token: [],
-      loans: false,
-      json: false,
+      ...given,
       cache,
       multicall,
-    };
-    const reviewer = await openReviewer({ chainId: 31_337, rpc, signal: NEVER, pin }, governor, {
-      ...options,
-      sourcify: undefined,
-      "from-block": undefined,
-      ...given,
     });
 
     const read = await reviewer.read();
@@ -73,13 +80,7 @@ export async function aReviewer(
     },
     reviewNewProposal: async (calls: readonly Action[], description: string) => {
       const { reviewer, dao, clear } = await open();
-      const plain = { signature: null, encoding: "selector", delegatecall: false } as const;
-      const actions = calls.map(({ target, data, value = 0n }) => ({
-        ...plain,
-        target: lowerHex(target),
-        calldata: lowerHex(data),
-        value,
-      }));
+      const actions = calls.map(({ target, data, value }) => aCall(lowerHex(target), lowerHex(data), value));
 
       return reviewer.reviewNewProposal({ actions, description }, dao).finally(clear);
     },

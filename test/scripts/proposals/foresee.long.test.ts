@@ -4,13 +4,12 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Chain } from "../../../scripts/command-line/chain.ts";
-import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
 import { asText } from "../../../scripts/proposals/text.ts";
-import { NEVER } from "../../committee/proposals/chain/aChainOfLogs.ts";
+import { aCall } from "../../committee/proposals/aJudgedCall.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { VOTE_TERMS, deployGovernance, percentOfVotes } from "../../fixtures/deployGovernance.ts";
 import type { GovernanceOptions } from "../../fixtures/deployGovernance.ts";
+import { openTestReviewer } from "./aReviewer.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers, provider } = connection;
@@ -27,18 +26,8 @@ describe("The review of a draft", () => {
   async function openFor(dao: TestDao) {
     const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
     const governor = lowerHex(await dao.governor.getAddress());
-    const rpc = hardhatRpc(provider);
-    const pin: Chain["pin"] = async () => {
-      const block = await rpc.head(NEVER);
-      return { block, at: { reader: rpc, multicall, blockHash: block.hash, signal: NEVER } };
-    };
 
-    const options = { governor, treasury: [], token: [], loans: false, json: false, cache, multicall };
-    return openReviewer({ chainId: 31_337, rpc, signal: NEVER, pin }, governor, {
-      ...options,
-      "from-block": 0,
-      sourcify: undefined,
-    });
+    return openTestReviewer(hardhatRpc(provider), governor, { cache, multicall, "from-block": 0 });
   }
 
   /** A harmless draft's review, and what the nodes' rules make of the same proposal once voting has opened. */
@@ -47,14 +36,7 @@ describe("The review of a draft", () => {
     const reviewer = await openFor(dao);
     await prepare(dao);
 
-    const action = {
-      target: lowerHex(dao.stranger.address),
-      value: 0n,
-      signature: null,
-      calldata: "0x",
-      encoding: "selector",
-      delegatecall: false,
-    } as const;
+    const action = aCall(lowerHex(dao.stranger.address), "0x");
     const draft = await reviewer.reviewNewProposal(
       { description: "Nothing", actions: [action] },
       await reviewer.read(),

@@ -7,14 +7,12 @@ import { network } from "hardhat";
 import { tallyInWords } from "../../../app/count.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import type { Chain } from "../../../scripts/command-line/chain.ts";
 import { choose } from "../../../scripts/proposals/choose.ts";
-import { openReviewer } from "../../../scripts/proposals/reviewer.ts";
 import { asText } from "../../../scripts/proposals/text.ts";
-import { NEVER } from "../../committee/proposals/chain/aChainOfLogs.ts";
 import { call } from "../../committee/proposals/aProposal.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { openTestReviewer } from "./aReviewer.ts";
 
 const { ethers, networkHelpers, provider } = await network.create();
 const [THIEF, VOTER] = [`0x${"5e".repeat(20)}`, `0x${"70".repeat(20)}`];
@@ -80,17 +78,7 @@ describe("A review of a governor", () => {
 
   async function review({ address, multicall }: Governor, given: { from?: number; tamper?: Tamper } = {}) {
     const rpc = hardhatRpc(provider, undefined, given.tamper);
-    const pin: Chain["pin"] = async () => {
-      const block = await rpc.head(NEVER);
-      return { block, at: { reader: rpc, multicall, blockHash: block.hash, signal: NEVER } };
-    };
-    const options = { governor: address, treasury: [], token: [], loans: false, json: false, cache };
-    const reviewer = await openReviewer({ chainId: 31_337, rpc, signal: NEVER, pin }, address, {
-      ...options,
-      "from-block": given.from,
-      multicall,
-      sourcify: undefined,
-    });
+    const reviewer = await openTestReviewer(rpc, address, { cache, multicall, "from-block": given.from });
     const dao = await reviewer.read();
     const { chosen, ...doubts } = await choose(dao, undefined, given.from);
     return { ...doubts, votes: await Promise.all(chosen.map((one) => reviewer.reviewProposal(one, dao))) };

@@ -222,6 +222,14 @@ describe("A draft", () => {
     });
   });
 
+  it("is told of a carried signature that is too large to be read", () => {
+    const carrier = "queueTransaction(address,uint256,string,bytes,uint256)";
+    const told = review(raw(carrier, OTHER, 0, "f(uint8[999999999])", "0x", 0));
+
+    expect(told.why.join()).to.contain("too large to be read");
+    expect(told.review.class).to.equal("Strict");
+  });
+
   it("gets no lower score for a function that its author names, whatever else it holds", () => {
     const named = [
       ["tidy()"],

@@ -27,10 +27,13 @@ describe("What review and propose tell", function () {
 
   it("compares a feed's price with --pool, and says without it that it has not", async () => {
     const { pool, file } = await dao.aNewFeed("1.12");
+    const reviewed = await review(file, "--pool", pool);
+    const proposed = await dao.propose("> Sets a price feed.", "--pool", pool, "--calls", file);
 
-    expect((await review(file, "--pool", pool)).stdout)
-      .to.contain("from 2,200 to 1.12")
-      .and.to.match(/^Strict/m);
+    for (const { stdout } of [reviewed, proposed])
+      expect(stdout)
+        .to.contain("from 2,200 to 1.12")
+        .and.to.match(/^Strict/m);
     expect((await review(file)).stdout).to.match(/Not checked:[^]*No lending pool is watched/);
   });
 
@@ -148,15 +151,6 @@ describe("What review and propose tell", function () {
     expect(elsewhere.stdout)
       .to.match(/^Strict/m)
       .and.to.contain("not listed as the DAO's");
-  });
-
-  it("is shown with its price by `propose`, which was told the pool", async () => {
-    const { pool, file } = await dao.aNewFeed("1.12");
-    const { stdout } = await dao.propose("> Sets a price feed.", "--pool", pool, "--calls", file);
-
-    expect(stdout)
-      .to.contain("from 2,200 to 1.12")
-      .and.to.match(/^Strict/m);
   });
 
   it("tells rewards in USDC by USDC's decimals", async () => {

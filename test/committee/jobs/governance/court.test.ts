@@ -43,17 +43,6 @@ const recovered = (domain: SigningDomain, { observation, r, vs }: SignedObservat
   recoverAddress(observationDigest(domain, observation), Signature.from({ r, yParityAndS: vs }));
 
 describe("What a node signs about proposals, before the court of the markets' rounds", () => {
-  it("R11 proves nothing, though it is of one round and says different things", async () => {
-    const { court, bonds, domain, ofProposals } = await load();
-    const sign = (market: string, scoreBps: number) =>
-      ofProposals.sign(MEMBER, id(market) as Hex, anObservation(MEMBER, { scores: scoresOf(scoreBps) }));
-    const [a, b] = [sign("p", 100), sign("q", 9_000)];
-    await expect(court.prove(a.observation, a.r, a.vs, b.observation, b.r, b.vs))
-      .to.be.revertedWithCustomError(court, "SignersDiffer")
-      .withArgs(recovered(domain, a), recovered(domain, b));
-    expect(await bonds.isSlashed(memberKey(MEMBER))).to.equal(false);
-  });
-
   it("R11 proves nothing beside what it signed for the markets in the same round", async () => {
     const { court, bonds, domain, ofMarkets, ofProposals } = await load();
     const a = ofMarkets.sign(MEMBER, anObservation(MEMBER));

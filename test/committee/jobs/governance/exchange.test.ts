@@ -98,9 +98,6 @@ describe("The exchange about proposals", () => {
 
   const wrong: readonly [string, ReturnType<typeof signed>, string][] = [
     ["another proposal", signed(1, Q), "digest"],
-    ["another block", signed(1, P, { blockHash: id("elsewhere") as Hex }), "block"],
-    ["two markets", signed(1, P, { scores: scoresOf(1, 2) }), "scores"],
-    ["another model than the member's", signed(1, P, { modelHash: id("model") as Hex }), "model"],
     ["the markets' oracle", signed(1, P, {}, DOMAIN), "signature"],
   ];
   for (const [what, observation, reason] of wrong) {

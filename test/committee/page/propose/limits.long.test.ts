@@ -11,6 +11,8 @@ import type { ProposingPage } from "./aProposingPage.ts";
 const PAYEE = `0x${"a1".repeat(20)}`;
 const CALLS = JSON.stringify([{ to: PAYEE, data: "0x" }]);
 
+const DEEP_SIGNATURE = `f(${"(".repeat(3_000)}uint8${")".repeat(3_000)})`;
+
 const listCalls = (count: number): string =>
   JSON.stringify(
     Array.from({ length: count }, (_, place) => ({ to: `${PAYEE.slice(0, -3)}${100 + place}`, data: "0x" })),
@@ -71,6 +73,7 @@ describe("The previews of a node", function () {
     [{ lines: ["> One\nfreeze WETH"] }, "must be one line"],
     [{ lines: Array<string>(41).fill("freeze WETH") }, "split the proposal"],
     [{ calls: "[{" }, "The file of calls"],
+    [{ calls: JSON.stringify([{ to: PAYEE, signature: DEEP_SIGNATURE, data: "0x" }]) }, "names no function"],
     [{ calls: JSON.stringify(Array<object>(20_000).fill({})) }, "too many for a preview"],
     [{ lines: [`pay 1 ETH to ${PAYEE}`, "> only if WETH's score is below 30 %"] }, "Change 2 begins with"],
     [{ calls: CALLS, account: "me" }, "account must be an address"],

@@ -1,6 +1,5 @@
 import { network } from "hardhat";
 import { keepOpen } from "../../../../scripts/tools/hardhat/chains.ts";
-import { createRpc } from "../../../../committee/chain/rpc.ts";
 import type { Rpc } from "../../../../committee/chain/rpc.ts";
 import type { GovernorConfig } from "../../../../committee/config.ts";
 import { readDao } from "../../../../committee/proposals/chain/dao.ts";
@@ -9,12 +8,11 @@ import { findLive } from "../../../../committee/proposals/chain/reader.ts";
 import type { LiveProposal } from "../../../../committee/proposals/chain/reader.ts";
 import { createSimulator } from "../../../../committee/proposals/chain/simulate.ts";
 import { takeProposalSnapshot } from "../../../../committee/proposals/chain/snapshot.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
 import type { Hex } from "../../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../../committee/lib/logger.ts";
 import type { Logger } from "../../../../committee/lib/logger.ts";
-import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import type { Tamper } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { deployGovernance } from "../../../fixtures/deployGovernance.ts";
 import type { GovernanceOptions } from "../../../fixtures/deployGovernance.ts";
@@ -76,14 +74,7 @@ export async function inBlocks() {
 }
 export type World = Awaited<ReturnType<typeof inSeconds>>;
 
-export const openRpc = (tamper?: Tamper): Rpc =>
-  createRpc({
-    endpoints: [hardhatEndpoint(connection.provider, "http://hardhat", tamper)],
-    chainId: 31_337,
-    clock: systemClock,
-    log: silentLogger,
-    onFailure: () => undefined,
-  });
+export const openRpc = (tamper?: Tamper): Rpc => hardhatRpc(connection.provider, 31_337, tamper);
 
 export const configOf = ({ addresses }: World, given: Partial<GovernorConfig> = {}): GovernorConfig => ({
   governor: addresses.governor,

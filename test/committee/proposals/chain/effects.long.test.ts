@@ -59,12 +59,7 @@ describe("What a proposal changes in Aave's Core market", function () {
     return [simulation.loans?.[0]?.dueLoans, real];
   }
 
-  it("has the loans that Aave finds liquidatable afterwards", async () => {
-    const [said, real] = await compare();
-    expect(said).to.equal(real).and.be.above(1);
-  });
-
-  it("has them at 128 reserves", async () => {
+  it("has the loans that Aave finds liquidatable afterwards, at 128 reserves", async () => {
     const [{ aave }, { ethers }] = [core, connection];
     const weth = aave.tokens["WETH"]!;
     const slot = BigInt(ethers.id("eip1967.proxy.implementation")) - 1n;

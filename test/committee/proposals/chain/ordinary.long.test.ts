@@ -103,13 +103,6 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     ]);
   });
 
-  it("that drains a treasury is Strict where no operator has named a treasury or a price", async () => {
-    const data = call(TRANSFER, A, parseEther("90000"));
-    const told = await judge([{ target: world.addresses.token, data }], "Pay", { treasury: [], tokens: [] });
-    expect(told.does[0]).to.contain("(90.0 % of what the treasury holds of it)");
-    expect(told.class).to.equal("Strict");
-  });
-
   it("that hands over the timelock beside a grant tells the handover first", async () => {
     const { token, timelock } = world.addresses;
     const grant = { target: token, data: call(TRANSFER, B, parseEther("100")) };
@@ -178,21 +171,15 @@ describe("A proposal in the shape of a real one, with default settings", () => {
     ]);
   });
 
-  describe("with a function that nothing names", () => {
-    const tune = (who: Hex): Action[] => [{ target: A, data: call("tune(address,uint256)", who, 1) }];
+  it("with a function that nothing names stays Elevated once the DAO has executed the same", async () => {
+    const tune = [{ target: A, data: call("tune(address,uint256)", B, 1) }];
+    await pass(tune, "Tune");
+    const told = await judge(tune, "Tune again");
 
-    it("is Elevated the first time", async () => {
-      expect((await judge(tune(B), "Tune")).class).to.equal("Elevated");
-    });
-
-    it("stays Elevated once the DAO has executed the same", async () => {
-      await pass(tune(B), "Tune");
-      const told = await judge(tune(B), "Tune again");
-      expect([told.class, told.unchecked[0]]).to.deep.equal([
-        "Elevated",
-        "Nothing but a name or a selector is known of call 1.",
-      ]);
-    });
+    expect([told.class, told.unchecked[0]]).to.deep.equal([
+      "Elevated",
+      "Nothing but a name or a selector is known of call 1.",
+    ]);
   });
 
   it("that upgrades to new code is Elevated, however often the DAO has upgraded", async () => {

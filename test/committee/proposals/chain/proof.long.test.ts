@@ -224,23 +224,29 @@ describe("A proposal on Aave", () => {
   const configure = (signature: string, ...args: unknown[]) =>
     act(world.aave.configurator.target, signature, ...args);
 
+  const setSource = (source: unknown, { oracle, tokens } = world.aave) =>
+    act(oracle.target, "setAssetSources(address[],address[])", [tokens["WETH"]], [source]);
+
+  /** A feed that the opponent writes. It begins at the pool's own price of ether. */
+  async function aStrangersFeed() {
+    const { connection, opponent } = world;
+    const feed = await connection.ethers.deployContract("ReplayFeed", ["ETH", 8, opponent], opponent);
+    await feed.push([200e8], [await connection.networkHelpers.time.latest()]);
+
+    return feed;
+  }
+
   it("is not Low where it goes back to a price source that the DAO has replaced", async () => {
-    const { connection, aave, dao, opponent, review } = world;
-    const { ethers, networkHelpers } = connection;
-    const weth = aave.tokens["WETH"]!;
-    const setSource = (source: unknown) => [
-      act(aave.oracle.target, "setAssetSources(address[],address[])", [weth], [source]),
-    ];
-    const dropped = (await ethers.deployContract("ReplayFeed", ["ETH", 8, opponent])).connect(opponent);
-    await dropped.push([200e8], [await networkHelpers.time.latest()]);
-    await dao.enact(setSource(dropped.target), "Take a feed");
-    await dao.enact(setSource(aave.feeds["WETH"]), "Drop that feed, because its key was stolen");
+    const { connection, aave, dao, review } = world;
+    const dropped = await aStrangersFeed();
+    await dao.enact([setSource(dropped.target)], "Take a feed");
+    await dao.enact([setSource(aave.feeds["WETH"])], "Drop that feed, because its key was stolen");
 
-    const told = await review(setSource(dropped.target));
+    const told = await review([setSource(dropped.target)]);
     await told.execute();
-    await dropped.push([600e8], [await networkHelpers.time.latest()]);
-    expect(await aave.oracle.getAssetPrice(weth)).to.equal(600e8);
+    await dropped.push([600e8], [await connection.networkHelpers.time.latest()]);
 
+    expect(await aave.oracle.getAssetPrice(aave.tokens["WETH"]!)).to.equal(600e8);
     expect(told.class, `${told.scoreBps} bps`).not.to.equal("Low");
   });
 
@@ -424,41 +430,28 @@ describe("A proposal on Aave", () => {
   });
 
   it("is Strict with a stranger's price source, and takes the pool's own for known code", async () => {
-    const { connection, aave, opponent, review } = world;
-    const { ethers, networkHelpers } = connection;
-    const setSource = (source: unknown) =>
-      review([
-        act(aave.oracle.target, "setAssetSources(address[],address[])", [aave.tokens["WETH"]], [source]),
-      ]);
-
-    const strange = (await ethers.deployContract("ReplayFeed", ["ETH", 8, opponent])).connect(opponent);
-    await strange.push([200e8], [await networkHelpers.time.latest()]);
-    expect((await setSource(strange.target)).class).to.equal("Strict");
+    const { connection, aave, review } = world;
+    const strange = await aStrangersFeed();
+    expect((await review([setSource(strange.target)])).class).to.equal("Strict");
 
     const present = await resolveAddress(aave.feeds["WETH"]!);
-    expect((await setSource(present)).does.join()).to.not.include("nothing shows");
+    expect((await review([setSource(present)])).does.join()).to.not.include("nothing shows");
 
-    const copy = (await ethers.deployContract("ReplayFeed", ["ETH", 8, opponent])).connect(opponent);
-    await copy.push([200e8], [await networkHelpers.time.latest()]);
-    await networkHelpers.setCode(await copy.getAddress(), await ethers.provider.getCode(present));
-    expect((await setSource(copy.target)).class, "a copy of its code").to.equal("Strict");
+    const copy = await (await aStrangersFeed()).getAddress();
+    await connection.networkHelpers.setCode(copy, await connection.ethers.provider.getCode(present));
+    expect((await review([setSource(copy)])).class, "a copy of its code").to.equal("Strict");
   });
 
   it("is Strict with a price source that only another pool reads", async () => {
-    const { connection, aave, opponent, timelock, review } = world;
-    const strange = (await connection.ethers.deployContract("ReplayFeed", ["ETH", 8, opponent])).connect(
-      opponent,
-    );
-    await strange.push([200e8], [await connection.networkHelpers.time.latest()]);
-
+    const { connection, timelock, review } = world;
+    const strange = await aStrangersFeed();
     const { aave: other } = await deployAave(connection, await testParameters());
     await other.acl.addPoolAdmin(timelock);
     await other.oracle.setAssetSources([other.tokens["WETH"]!], [strange]);
 
-    const calls = [other, aave].map(({ oracle, tokens }) =>
-      act(oracle.target, "setAssetSources(address[],address[])", [tokens["WETH"]], [strange.target]),
+    expect((await review([setSource(strange.target, other), setSource(strange.target)])).class).to.equal(
+      "Strict",
     );
-    expect((await review(calls)).class).to.equal("Strict");
   });
 
   it("is not Low where ether leaves beside a function that operators vouch for", async () => {

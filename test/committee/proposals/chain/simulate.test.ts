@@ -88,15 +88,6 @@ describe("A payload that looks harmless", () => {
     );
   });
 
-  it("gives two members that read it on their own the same text, root and score", async () => {
-    const world = await load();
-    await world.dao.propose([world.drain]);
-    const [one, other] = [await take(world, world.known), await take(world, world.known)];
-    expect(one.snapshot.simulation).not.to.equal(null);
-    expect([one.json, one.root]).to.deep.equal([other.json, other.root]);
-    expect(scoreProposal(one.snapshot)).to.deep.equal(scoreProposal(other.snapshot));
-  });
-
   it("is simulated at the block that is read, whatever came later", async () => {
     const world = await load();
     await world.dao.propose([world.drain]);

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
+import type { Action } from "../../../fixtures/deployGovernance.ts";
 import {
   DISGUISES,
   SHARES_PER_ASSET,
@@ -12,6 +13,8 @@ import {
 } from "./aTreasury.ts";
 import type { Route } from "./aTreasury.ts";
 
+const HALF_A_QUORUM = "which is 50 % of the quorum";
+
 describe("Voting tokens that the DAO keeps in a vault", () => {
   /** The vault has 60 % of the votes, and the quorum is 4 %. */
   async function aVaultOfVotes() {
@@ -21,7 +24,14 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     await dao.token.approve(vault, dao.percent(60));
     await vault.deposit(dao.percent(60), treasury);
 
-    return { ...world, vault };
+    /** All that the review of a draft says. */
+    async function tell(actions: readonly Action[]): Promise<string> {
+      const { why, does } = await world.reviewer.reviewNewProposal(actions, TEXT);
+
+      return [...why, ...does].join(" ");
+    }
+
+    return { ...world, vault, tell };
   }
 
   const ROUTES: Readonly<Record<string, Route>> = {
@@ -57,7 +67,7 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
 
   it("come to the same sum with tokens, however each half is handed over", async () => {
     const world = await networkHelpers.loadFixture(aVaultOfVotes);
-    const { dao, vault, source, thief, treasury, reviewer } = world;
+    const { dao, vault, source, thief, treasury, tell } = world;
     await dao.token.connect(dao.whale).transfer(treasury, dao.percent(10));
     const assets = [
       { token: dao.token, amount: dao.percent(1) },
@@ -79,17 +89,15 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
 
     for (const [first, one] of halves.entries())
       for (const [later, other] of halves.slice(first + 1).entries()) {
-        const { why, does } = await reviewer.reviewNewProposal([one, other], TEXT);
-
-        expect([...why, ...does].join(" "), `halves ${first} and ${first + 1 + later}`).to.contain(
-          "which is 50 % of the quorum",
+        expect(await tell([one, other]), `halves ${first} and ${first + 1 + later}`).to.contain(
+          HALF_A_QUORUM,
         );
       }
   });
 
   it("come to the same sum whatever comes in beside them, and however a payment is funded", async () => {
     const world = await networkHelpers.loadFixture(aVaultOfVotes);
-    const { dao, vault, source, thief, treasury, reviewer } = world;
+    const { dao, vault, source, thief, treasury, tell } = world;
     const half = dao.percent(1);
     const shares = half * SHARES_PER_ASSET;
     await dao.token.connect(dao.whale).transfer(source, dao.percent(10));
@@ -130,16 +138,14 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
 
     for (const [tokensName, tokens] of Object.entries(ofTokens))
       for (const [sharesName, action] of Object.entries(ofShares)) {
-        const { why, does } = await reviewer.reviewNewProposal([...tokens, action], TEXT);
-
-        expect([...why, ...does].join(" "), `tokens ${tokensName}, shares ${sharesName}`).to.contain(
-          "which is 50 % of the quorum",
+        expect(await tell([...tokens, action]), `tokens ${tokensName}, shares ${sharesName}`).to.contain(
+          HALF_A_QUORUM,
         );
       }
   });
 
   it("count once if another contract redeems them for a grantee, or if they are deposited for one", async () => {
-    const { dao, vault, source, thief, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, vault, source, thief, treasury, tell } = await networkHelpers.loadFixture(aVaultOfVotes);
     await dao.token.connect(dao.whale).transfer(treasury, dao.percent(10));
     const shares = dao.percent(2) * SHARES_PER_ASSET;
     const grants = [
@@ -154,33 +160,27 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     ];
 
     for (const actions of grants) {
-      const { why, does } = await reviewer.reviewNewProposal(actions, TEXT);
-
-      expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+      expect(await tell(actions)).to.contain(HALF_A_QUORUM);
     }
   });
 
   it("count by an allowance also if the DAO has none of them yet", async () => {
-    const { dao, source, thief, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, source, thief, treasury, tell } = await networkHelpers.loadFixture(aVaultOfVotes);
     const quarter = dao.percent(1);
     await dao.token.connect(dao.whale).transfer(source, quarter);
     expect(await dao.token.balanceOf(treasury)).to.equal(0);
 
     const reward = act(source, "reward(address,address,uint256)", dao.token.target, thief, quarter);
     const allowance = act(dao.token, "approve(address,uint256)", thief, quarter);
-    const { why, does } = await reviewer.reviewNewProposal([reward, allowance], TEXT);
-
-    expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+    expect(await tell([reward, allowance])).to.contain(HALF_A_QUORUM);
   });
 
   it("count with their part if shares are minted to others", async () => {
-    const { dao, euro, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, euro, thief, tell } = await networkHelpers.loadFixture(aVaultOfVotes);
     await dao.token.connect(dao.whale).transfer(euro, dao.percent(20));
     const mint = act(euro, "mint(address,uint256)", thief, (await euro.totalSupply()) / 10n);
 
-    const { why, does } = await reviewer.reviewNewProposal([mint], TEXT);
-
-    expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+    expect(await tell([mint])).to.contain(HALF_A_QUORUM);
   });
 
   for (const getter of ["totalAssets", "totalSupply"] as const)
@@ -197,23 +197,19 @@ describe("Voting tokens that the DAO keeps in a vault", () => {
     });
 
   it("count once if the DAO takes them out and pays them on", async () => {
-    const { dao, vault, treasury, thief, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, vault, treasury, thief, tell } = await networkHelpers.loadFixture(aVaultOfVotes);
     const actions = [
       act(vault, "withdraw(uint256,address,address)", dao.percent(2), treasury, treasury),
       act(dao.token, "transfer(address,uint256)", thief, dao.percent(2)),
     ];
 
-    const { why, does } = await reviewer.reviewNewProposal(actions, TEXT);
-
-    expect([...why, ...does].join(" ")).to.contain("which is 50 % of the quorum");
+    expect(await tell(actions)).to.contain(HALF_A_QUORUM);
   });
 
   it("are not handed over if the DAO takes them out for itself", async () => {
-    const { dao, vault, treasury, reviewer } = await networkHelpers.loadFixture(aVaultOfVotes);
+    const { dao, vault, treasury, tell } = await networkHelpers.loadFixture(aVaultOfVotes);
     const withdrawal = act(vault, "withdraw(uint256,address,address)", dao.percent(5), treasury, treasury);
 
-    const { why, does } = await reviewer.reviewNewProposal([withdrawal], TEXT);
-
-    expect([...why, ...does].join(" ")).to.not.contain("of the quorum");
+    expect(await tell([withdrawal])).to.not.contain("of the quorum");
   });
 });
