@@ -1,111 +1,53 @@
 import { expect } from "chai";
 import { AbiCoder, SigningKey, Transaction, id } from "ethers";
-import type { Endpoint } from "../../../committee/chain/endpoint.ts";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import { createGasWallet } from "../../../committee/chain/gas-wallet.ts";
 import type { SentRecord } from "../../../committee/chain/gas-wallet.ts";
 import { refusalOf } from "../../../committee/chain/fees.ts";
-import { createRpc } from "../../../committee/chain/rpc.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
+import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { NEVER, aReading, endReadings } from "../../fixtures/endpoints/withProviders.ts";
+import { GWEI, Mempool } from "./aMempool.ts";
 
-const GWEI = 10n ** 9n;
-const BASE_FEE = 5n * GWEI;
 const GAS = 500_000n;
 
-interface Fees {
-  readonly max: bigint;
-  readonly tip: bigint;
-}
+const TARGET = `0x${"0a".repeat(20)}` as const;
+const TIP_METHODS = ["eth_maxPriorityFeePerGas", "eth_feeHistory"];
 
 interface PoolOptions {
   readonly balance?: bigint;
   /** What waits at the account's next nonce, sent by nobody knows whom. */
-  readonly waiting?: Fees;
-  /** Answers to what the pool has none of its own for; any other method is unknown to the endpoint. */
+  readonly waiting?: { readonly max: bigint; readonly tip: bigint };
+  /** Without one of these, the endpoint knows no method that tells a tip. */
   readonly answers?: Readonly<Record<string, unknown>>;
 }
 
-const feesOf = ({ maxFeePerGas, maxPriorityFeePerGas }: Transaction): Fees => ({
-  max: maxFeePerGas ?? 0n,
-  tip: maxPriorityFeePerGas ?? 0n,
-});
+function setup({ balance = 10n ** 18n, waiting, answers = {} }: PoolOptions = {}, chainId = 1) {
+  const pool = Object.assign(new Mempool(), { balance });
+  if (waiting)
+    pool.waiting.set(0, Transaction.from({ maxFeePerGas: waiting.max, maxPriorityFeePerGas: waiting.tip }));
 
-const refuse = (message: string): never => {
-  throw new ChainError("RPC_REFUSED", `a refuses eth_sendRawTransaction: ${message}`);
-};
+  const ask: Rpc["send"] = (method, ...rest) => {
+    if (method in answers) return Promise.resolve(answers[method]);
 
-/** An endpoint with a pool that judges as geth's does: by the balance, and by a tenth more than what it replaces. */
-class PoolEndpoint implements Endpoint {
-  readonly url = "http://a";
-  readonly pushes = false;
-  readonly onHead = () => undefined;
-  readonly close = () => undefined;
-  readonly offered: Transaction[] = [];
-  readonly #answers: Readonly<Record<string, unknown>>;
-  readonly #known = new Set<string>();
-  #nonce = 7;
-  balance: bigint;
-  #waiting: Fees | null;
-
-  constructor({ balance = 10n ** 18n, waiting, answers = {} }: PoolOptions) {
-    this.balance = balance;
-    this.#waiting = waiting ?? null;
-    this.#answers = answers;
-  }
-
-  async send(method: string, params: readonly unknown[]): Promise<unknown> {
-    await Promise.resolve();
-    if (method === "eth_getTransactionCount") return `0x${this.#nonce.toString(16)}`;
-    if (method === "eth_getBlockByNumber") return { baseFeePerGas: `0x${BASE_FEE.toString(16)}` };
-    if (method === "eth_getTransactionByHash") return this.#known.has(String(params[0])) ? {} : null;
-    if (method === "eth_sendRawTransaction") return this.#take(Transaction.from(String(params[0])));
-    return method in this.#answers ? this.#answers[method] : refuse(`the method ${method} is not available`);
-  }
-
-  /** What waits is gone from the pool: mined, or lost. */
-  clear(isMined: boolean): void {
-    this.#waiting = null;
-    this.#known.clear();
-    if (isMined) this.#nonce += 1;
-  }
-
-  #take(offer: Transaction): string {
-    this.offered.push(offer);
-    const { max, tip } = feesOf(offer);
-    if (offer.gasLimit * max > this.balance) refuse("insufficient funds for gas * price + value");
-    const enough = (now: bigint, before: bigint) => now * 10n >= before * 11n;
-    if (this.#waiting !== null && !(enough(max, this.#waiting.max) && enough(tip, this.#waiting.tip))) {
-      refuse("replacement transaction underpriced");
-    }
-    this.#waiting = { max, tip };
-    this.#known.add(offer.hash!);
-    return offer.hash!;
-  }
-}
-
-const setup = (options: PoolOptions = {}, chainId = 1) => {
-  const pool = new PoolEndpoint(options);
-  const failures = () => undefined;
-  const rpc = createRpc({
-    endpoints: [pool],
-    chainId,
-    clock: systemClock,
-    log: silentLogger,
-    onFailure: failures,
-  });
+    return TIP_METHODS.includes(method)
+      ? Promise.reject(new ChainError("RPC_REFUSED", "The method is not available."))
+      : pool.rpc.send(method, ...rest);
+  };
   const sent: SentRecord[] = [];
-  const wallet = createGasWallet(new SigningKey(id("gas")), chainId, rpc, {
+  const wallet = createGasWallet(new SigningKey(id("gas")), chainId, { send: ask } as Rpc, {
     recordSent: (record) => sent.push(record),
     lastSent: () => sent.at(-1) ?? null,
   });
-  const send = () => wallet.send(1n, `0x${"0a".repeat(20)}`, "0x01", GAS, NEVER);
-  const sendWhenIdle = () => wallet.sendWhenIdle(1n, `0x${"0a".repeat(20)}`, "0x01", GAS, NEVER);
-  const sendOrder = (marketId: `0x${string}`) =>
-    wallet.sendOrder(marketId, `0x${"0a".repeat(20)}`, marketId, GAS, NEVER);
-  return { pool, send, sendOrder, sendWhenIdle, sent };
-};
+
+  return {
+    pool,
+    sent,
+    send: () => wallet.send(1n, TARGET, "0x01", GAS, NEVER),
+    sendWhenIdle: () => wallet.sendWhenIdle(1n, TARGET, "0x01", GAS, NEVER),
+    sendOrder: (marketId: `0x${string}`) => wallet.sendOrder(marketId, TARGET, marketId, GAS, NEVER),
+    countOffers: () => pool.requests.filter((method) => method === "eth_sendRawTransaction").length,
+  };
+}
 
 const wei = (value: bigint) => `0x${value.toString(16)}`;
 const codeOf = (action: Promise<unknown>) =>
@@ -143,11 +85,11 @@ describe("A gas wallet", () => {
     const { pool, send, sent } = setup();
     const first = await send();
     await send();
-    pool.clear(true);
+    pool.mine();
     const third = await send();
-    expect(pool.offered.map(({ nonce }) => nonce)).to.deep.equal([7, 7, 8]);
+    expect(pool.accepted.map(({ nonce }) => nonce)).to.deep.equal([0, 0, 1]);
     expect(third.maxFeePerGas).to.equal(first.maxFeePerGas);
-    expect(sent.map(({ hash }) => hash)).to.deep.equal(pool.offered.map(({ hash }) => hash));
+    expect(sent.map(({ hash }) => hash)).to.deep.equal(pool.accepted.map(({ hash }) => hash));
   });
 
   it("lets orders for different markets follow each other, and replaces only its own when one is sent again", async () => {
@@ -155,24 +97,24 @@ describe("A gas wallet", () => {
     const nonces: number[] = [];
     for (const marketId of ["0x0a", "0x0b", "0x0c", "0x0b", "0x0a"] as const)
       nonces.push((await sendOrder(marketId)).nonce);
-    expect(nonces).to.deep.equal([7, 8, 9, 8, 7]);
+    expect(nonces).to.deep.equal([0, 1, 2, 1, 0]);
   });
 
   it("sends what may wait only while nothing of before does, and goes on where that was lost", async () => {
-    const { pool, sendWhenIdle } = setup();
-    expect((await sendWhenIdle())?.nonce).to.equal(7);
+    const { pool, sendWhenIdle, countOffers } = setup();
+    expect((await sendWhenIdle())?.nonce).to.equal(0);
     expect(await sendWhenIdle()).to.equal(null);
-    expect(pool.offered).to.have.length(1);
-    pool.clear(false);
-    expect((await sendWhenIdle())?.nonce).to.equal(7);
-    expect(pool.offered).to.have.length(2);
+    expect(countOffers()).to.equal(1);
+    pool.waiting.clear();
+    expect((await sendWhenIdle())?.nonce).to.equal(0);
+    expect(countOffers()).to.equal(2);
   });
 
   it("has what may wait give way to a report, one after the other", async () => {
     const { pool, send, sendWhenIdle } = setup();
     const [waiting, report] = await Promise.all([sendWhenIdle(), send()]);
-    expect([waiting?.nonce, report.nonce]).to.deep.equal([7, 7]);
-    expect(pool.offered.map(({ hash }) => hash)).to.deep.equal([waiting?.hash, report.hash]);
+    expect([waiting?.nonce, report.nonce]).to.deep.equal([0, 0]);
+    expect(pool.accepted.map(({ hash }) => hash)).to.deep.equal([waiting?.hash, report.hash]);
   });
 });
 
@@ -182,7 +124,7 @@ describe("A gas wallet whose account is empty", () => {
     for (let i = 0; i < 30; i++) expect(await codeOf(send())).to.equal("NO_GAS_MONEY");
     pool.balance = 10n ** 18n;
     const { maxFeePerGas, maxPriorityFeePerGas } = await send();
-    expect([maxFeePerGas, maxPriorityFeePerGas]).to.deep.equal([2n * BASE_FEE + GWEI, GWEI]);
+    expect([maxFeePerGas, maxPriorityFeePerGas]).to.deep.equal([2n * pool.baseFee + GWEI, GWEI]);
   });
 });
 
@@ -200,17 +142,17 @@ describe("A gas wallet whose replacement is refused", () => {
 
 describe("A gas wallet that does not know what waits", () => {
   it("finds a higher ceiling in a few tries, and leaves the tip nearly as it is", async () => {
-    const { pool, send } = setup({ waiting: { max: 100n * GWEI, tip: GWEI } });
+    const { send, countOffers } = setup({ waiting: { max: 100n * GWEI, tip: GWEI } });
     const { maxFeePerGas, maxPriorityFeePerGas } = await send();
     expect(maxFeePerGas >= 110n * GWEI && maxFeePerGas < 250n * GWEI).to.equal(true);
     expect(maxPriorityFeePerGas < 2n * GWEI).to.equal(true);
-    expect(pool.offered.length).to.be.at.most(5);
+    expect(countOffers()).to.be.at.most(5);
   });
 
   it("finds a higher tip within what the account can pay", async () => {
-    const { pool, send } = setup({ waiting: { max: 100n * GWEI, tip: 30n * GWEI } });
+    const { send, countOffers } = setup({ waiting: { max: 100n * GWEI, tip: 30n * GWEI } });
     expect((await send()).maxPriorityFeePerGas < 80n * GWEI).to.equal(true);
-    expect(pool.offered.length).to.be.at.most(16);
+    expect(countOffers()).to.be.at.most(16);
   });
 
   it("passes the refusal on where it cannot pay for more", async () => {
@@ -219,9 +161,9 @@ describe("A gas wallet that does not know what waits", () => {
   });
 
   it("displaces nothing with what may wait", async () => {
-    const { pool, sendWhenIdle } = setup({ waiting: { max: 100n * GWEI, tip: GWEI } });
+    const { sendWhenIdle, countOffers } = setup({ waiting: { max: 100n * GWEI, tip: GWEI } });
     expect(await codeOf(sendWhenIdle())).to.equal("RPC_REFUSED");
-    expect(pool.offered).to.have.length(1);
+    expect(countOffers()).to.equal(1);
   });
 });
 
@@ -267,6 +209,6 @@ describe("A gas wallet on Arbitrum", () => {
     const estimate = AbiCoder.defaultAbiCoder().encode(["uint64", "uint256", "uint256"], [700_000, 1, 1]);
     const { pool, send } = setup({ answers: { eth_call: estimate } }, 42_161);
     await send();
-    expect(pool.offered[0]!.gasLimit).to.equal(GAS + 1_400_000n);
+    expect(pool.accepted[0]!.gasLimit).to.equal(GAS + 1_400_000n);
   });
 });

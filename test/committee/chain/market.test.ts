@@ -139,12 +139,12 @@ describe("A snapshot taker", () => {
     chain.blocks = [aBlock(100, START + (hours - 1) * 3_600)];
     return chain;
   };
-  const taker = (reader: FakeChain) =>
+  const taker = (reader: FakeChain, feeds = [FEED]) =>
     createSnapshotTaker({
       reader,
       multicall: MULTICALL,
       oracle: ORACLE,
-      feeds: [FEED],
+      feeds,
       historyHours: HOURS,
       staleAfterSeconds: 7_200,
     });
@@ -214,14 +214,7 @@ describe("A snapshot taker", () => {
   it("refuses a contract that is no feed", async () => {
     const chain = aFeed(60);
     const other: Hex = `0x${"dd".repeat(20)}`;
-    const strange = createSnapshotTaker({
-      reader: chain,
-      multicall: MULTICALL,
-      oracle: ORACLE,
-      feeds: [FEED, other],
-      historyHours: HOURS,
-      staleAfterSeconds: 7_200,
-    });
+    const strange = taker(chain, [FEED, other]);
     const error = await rejection(strange.take(chain.blocks[0]!, NEVER));
     expect(error.code).to.equal("FEED_UNUSABLE");
     expect(error.message).to.include(other);

@@ -143,7 +143,12 @@ describe("sendAndWait", () => {
     expect(listMined()).to.deep.equal([REPORT.data]);
   });
 
-  for (const situation of ["in a public mempool", "in a private mempool", "after a restart"]) {
+  for (const situation of [
+    "in a public mempool",
+    "in a private mempool",
+    "after a restart",
+    "in a private mempool after a restart",
+  ]) {
     it(`puts a report behind a stuck order and raises both, ${situation}`, async () => {
       const store = openSqliteStore(":memory:");
       deps = pool.start(store);

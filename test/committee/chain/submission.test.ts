@@ -6,7 +6,6 @@ import { readFees } from "../../../committee/chain/fees.ts";
 import { sendAndWait } from "../../../committee/chain/send.ts";
 import type { Outgoing, SendDeps } from "../../../committee/chain/send.ts";
 import { SendingHealth } from "../../../committee/chain/sending-health.ts";
-import { openSqliteStore } from "../../../committee/store/sqlite.ts";
 import { GWEI, Mempool } from "./aMempool.ts";
 
 const { signal } = new AbortController();
@@ -210,17 +209,6 @@ describe("A node's transaction", () => {
     expect(await send({ priority: "replace", plannedAtNonce: 0 })).to.equal("mined");
     expect(await send({ priority: "replace", plannedAtNonce: 0 })).to.equal("busy");
     expect(await send({ priority: "replace", plannedAtNonce: 1 })).to.equal("mined");
-  });
-
-  it("keeps the nonce of an order across a restart, although a private mempool does not show it", async () => {
-    const store = openSqliteStore(":memory:");
-    Object.assign(pool, { isPrivate: true, minedTip: 2n * GWEI });
-    deps = pool.start(store);
-    await send({ round: 0n, priority: "order", marketId: "0xaa", data: "0x02" });
-
-    deps = pool.start(store);
-    await send({ waitBlocks: 8 });
-    expect(pool.mined.map(({ data }) => data)).to.deep.equal(["0x02", "0x01"]);
   });
 });
 

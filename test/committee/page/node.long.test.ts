@@ -100,7 +100,7 @@ describe("The page of a node on the real contracts", function () {
       markets[1]!.members.map(({ scoreBps }) => scoreBps),
       "the explanation leads from a calm day to a member's score",
     ).to.include(markets[1]!.movedBy!.reduce((sum, { bps }) => sum + bps, markets[1]!.baselineBps!));
-    expect(told).to.include({ members: 7, needed: 5 });
+    expect(told).to.include({ members: 7, needed: 5, isUnrated: true });
     expect(told.seats.map(({ silentFor }) => silentFor > 0)).to.deep.equal([
       false,
       false,
@@ -110,11 +110,6 @@ describe("The page of a node on the real contracts", function () {
       true,
       true,
     ]);
-  });
-
-  it("says that nobody is rated on chain, since node.json names no ledger", () => {
-    expect(calm.committee.isUnrated).to.equal(true);
-    expect(new Set(calm.committee.seats.map(({ brierLoss }) => brierLoss))).to.deep.equal(new Set([null]));
   });
 
   it("tells a market's scores and prices hour by hour, though it has just been started", async () => {

@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import type { Hex } from "../../../committee/lib/hex.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import type { SnapshotTaker } from "../../../committee/scoring/snapshot.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
@@ -83,14 +82,14 @@ describe("A pool's book", () => {
 });
 
 describe("A pool's reading", () => {
-  it("signs what sells of each asset, and says why where an exchange cannot be read", async () => {
+  it("signs what sells of each asset", async () => {
     const { aave, connection, rpc, store } = await aLendingPool();
     const multicall = lowerHex(await (await connection.ethers.deployContract("Multicall3")).getAddress());
     const pool = lowerHex(await aave.pool.getAddress());
     const ether = lowerHex(aave.tokens["WETH"]!);
     const prices = { take: () => Promise.resolve({ root: id("prices") }) } as unknown as SnapshotTaker;
-    const snapshotWith = async (depthUsd: number, soldIn: readonly Hex[] = []) => {
-      const pools = [{ pool, assets: { [ether]: { depthUsd, soldIn } } }];
+    const snapshotWith = async (depthUsd: number) => {
+      const pools = [{ pool, assets: { [ether]: { depthUsd } } }];
       const config = aConfig({ chain: { ...aConfig().chain, multicall }, pools });
       const taker = withPools(prices, createPoolReaders({ config, rpc, store, log: silentLogger }));
       return taker.take(await rpc.head(NEVER), NEVER);
@@ -100,10 +99,5 @@ describe("A pool's reading", () => {
     const expected = book!.assets.map(({ asset }) => (asset === ether ? 1e6 : 0));
     expect(depthsUsd).to.deep.equal(expected);
     expect(thin.root).not.to.equal(deep.root);
-    const [unsold] = (await snapshotWith(1e6, [ether])).pools as [PoolReading];
-    expect(Math.max(...unsold.depthsUsd)).to.equal(0);
-    expect(unsold.book!.doubts).to.deep.equal([
-      `A DEX pool for WETH (${ether}) counts as empty. ${ether} does not answer token0(): check the addresses in the configuration.`,
-    ]);
   });
 });

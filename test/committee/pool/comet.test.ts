@@ -1,14 +1,12 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { createRpc } from "../../../committee/chain/rpc.ts";
-import { systemClock } from "../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
 import { silentLogger } from "../../../committee/lib/logger.ts";
 import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { Simulation } from "../../../committee/scoring/scores/pool/simulate.ts";
 import { deployComet } from "../../fixtures/adapters/deployComet.ts";
 import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { hardhatEndpoint } from "../../fixtures/committee/hardhatEndpoint.ts";
+import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
 import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
 
@@ -38,18 +36,10 @@ async function aMarket() {
   const multicall = await (await ethers.deployContract("Multicall3")).getAddress();
   const selector = ethers.id("userBasic(address)").slice(2, 10);
   const asked: string[][] = [];
-  const endpoint = hardhatEndpoint(provider, "http://hardhat", (method, params) => {
+  const rpc = hardhatRpc(provider, 31_337, (method, params) => {
     const accounts = [...JSON.stringify(params).matchAll(new RegExp(`${selector}0{24}(.{40})`, "g"))];
     if (method === "eth_call" && accounts.length > 0)
       asked.push(accounts.map(([, account]) => `0x${account}`));
-  });
-  const { chainId } = await ethers.provider.getNetwork();
-  const rpc = createRpc({
-    endpoints: [endpoint],
-    chainId: Number(chainId),
-    clock: systemClock,
-    log: silentLogger,
-    onFailure: () => undefined,
   });
   const store = aBorrowerStore();
   /** A node that has just started. */

@@ -1,22 +1,16 @@
-import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/types";
 import { expect } from "chai";
-import { dataSlice, id, parseEther } from "ethers";
+import { parseEther } from "ethers";
 import { network } from "hardhat";
 import { messageOf } from "../../../committee/lib/errors.ts";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
 import { NATIVE } from "../../../committee/lib/token.ts";
 import { usdIn } from "../../../committee/pool/loan.ts";
 import type { Loan } from "../../../committee/pool/loan.ts";
-import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { findPool, PROTOCOLS } from "../../../committee/pool/protocols.ts";
-import type { PoolBook } from "../../../committee/pool/reader.ts";
 import { deployCompoundV2, sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import type { CompoundV2Market } from "../../fixtures/adapters/deployCompoundV2.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
+import { aBorrower, aReadPool, draw } from "./aReadPool.ts";
 
 const connection = await network.create();
 const { ethers, networkHelpers } = connection;
@@ -35,39 +29,10 @@ async function aPool() {
   for (const [place, market] of world.markets.entries())
     await market.supply(world.admin, 2e7 / PRICES[place]!);
 
-  const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
-  const rpc = hardhatRpc(connection.provider);
   const pool = lowerHex(world.address);
-  const pin = async () => ({
-    reader: rpc,
-    multicall,
-    blockHash: (await rpc.head(NEVER)).hash,
-    signal: NEVER,
-  });
 
-  const startNode = (): (() => Promise<PoolBook>) => {
-    const config = aConfig({ chain: { multicall }, pools: [{ pool, protocol: "compoundV2", assets: {} }] });
-    const [reader] = createPoolReaders({ config, rpc, store: aBorrowerStore(), log: silentLogger });
-
-    return async () => {
-      const { book, problem } = await reader!.read(await rpc.head(NEVER), NEVER);
-      if (book === null) throw new Error(problem);
-      return book;
-    };
-  };
-
-  return { ...world, pool, weth, wbtc, usdc, native, pin, startNode };
+  return { ...world, ...(await aReadPool(connection, pool, "compoundV2")), pool, weth, wbtc, usdc, native };
 }
-
-async function aBorrower(number: number): Promise<HardhatEthersSigner> {
-  const address = dataSlice(id(`borrower ${number}`), 12);
-  await networkHelpers.setBalance(address, parseEther("10"));
-
-  return ethers.getImpersonatedSigner(address);
-}
-
-/** A share from 0 to 1 that is the same in every run. */
-const draw = (name: string): number => Number(dataSlice(id(name), 0, 4)) / 2 ** 32;
 
 const liquidityOf = ({ collateral, debt }: Loan): number =>
   collateral.reduce((sum, { usd, threshold }) => sum + usd * threshold, 0) - usdIn(debt);
@@ -79,7 +44,7 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
     const { comptroller, markets, admin, weth, wbtc, startNode } = await load();
 
     for (let number = 0; number < LOANS; number++) {
-      const borrower = await aBorrower(number);
+      const borrower = await aBorrower(connection, number);
       const pick = (name: string): number => Math.floor(4 * draw(`${name} ${number}`));
       const usd = 10 ** (1 + 4 * draw(`size ${number}`));
 
@@ -114,7 +79,11 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
 
   it("follow a liquidation, a transfer of shares, an exit and a repayment", async () => {
     const { admin, comptroller, weth, wbtc, usdc, startNode } = await load();
-    const [first, second, third] = [await aBorrower(1), await aBorrower(2), await aBorrower(3)];
+    const [first, second, third] = [
+      await aBorrower(connection, 1),
+      await aBorrower(connection, 2),
+      await aBorrower(connection, 3),
+    ];
     for (const borrower of [first, second, third]) {
       await weth.supply(borrower, 10);
       await usdc.borrow(borrower, borrower === first ? 15_000 : 1_000);
@@ -143,7 +112,7 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
   it("count a gift to a market as collateral of its holders", async () => {
     const { listMarket, usdc, startNode } = await load();
     const thin = await listMarket({ symbol: "THIN", decimals: 18, usd: 1, factor: 0.5 });
-    const borrower = await aBorrower(1);
+    const borrower = await aBorrower(connection, 1);
     await thin.supply(borrower, 1_000);
     await usdc.borrow(borrower, 100);
     const read = startNode();
@@ -164,7 +133,7 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
       token: wbtc.token!,
       feed: wbtc.feed,
     });
-    const borrower = await aBorrower(1);
+    const borrower = await aBorrower(connection, 1);
     await wbtc.supply(borrower, 3);
     await again.supply(borrower, 1);
     await native.borrow(borrower, 10);
@@ -179,7 +148,7 @@ describe("The loans of a Compound v2 pool, on Venus's bytecode", () => {
 
   it("are still read, with a doubt, where a borrower has entered a market whose token is broken", async () => {
     const { weth, wbtc, startNode } = await load();
-    const borrower = await aBorrower(1);
+    const borrower = await aBorrower(connection, 1);
     await weth.supply(borrower, 100);
     await wbtc.borrow(borrower, 1);
     await networkHelpers.setCode(wbtc.asset, REVERTS);
@@ -239,8 +208,8 @@ describe("What a Compound v2 pool lists", () => {
 
   it("refuses a fork that lacks a function, by its name", async () => {
     const { pool, weth, usdc, startNode } = await load();
-    await weth.supply(await aBorrower(1), 1);
-    await usdc.borrow(await aBorrower(1), 100);
+    await weth.supply(await aBorrower(connection, 1), 1);
+    await usdc.borrow(await aBorrower(connection, 1), 100);
     await networkHelpers.setCode((await weth.shares.getFunction("implementation")()) as string, REVERTS);
 
     const refusal = await startNode()().then(() => "", messageOf);
@@ -254,7 +223,7 @@ describe("What a Compound v2 pool lists", () => {
     const { pool, admin, comptroller, weth, usdc, pin } = await load();
     const { stopOf, healthOf } = PROTOCOLS.compoundV2;
     const asset = lowerHex(weth.asset);
-    const borrower = await aBorrower(1);
+    const borrower = await aBorrower(connection, 1);
     const readHealth = async () => {
       const view = healthOf!(pool, lowerHex(borrower.address));
       return view.decode(await ethers.provider.call({ to: view.target, data: view.data }));

@@ -1,14 +1,10 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { Simulation } from "../../../committee/scoring/scores/pool/simulate.ts";
 import { deployMetaMorpho, morphoPrice } from "../../fixtures/adapters/deployMetaMorpho.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
+import { aReadPool } from "./aReadPool.ts";
 
 const USDC = 10n ** 6n;
 const TOKEN = 10n ** 18n;
@@ -16,7 +12,7 @@ const TOKEN = 10n ** 18n;
 /** A vault with three borrowers in two markets, at 210 USD a wstETH and 4 a LINK. */
 async function aVault() {
   const connection = await network.create();
-  const { ethers, provider } = connection;
+  const { ethers } = connection;
   const world = await deployMetaMorpho(connection);
   const { morpho, steth, link, usdc, address, borrow, deposit } = world;
   await deposit(1_200_000n * USDC);
@@ -29,14 +25,7 @@ async function aVault() {
   for (const [i, story] of stories.entries()) await borrow(borrowers[i]!, story);
   await usdc.mint(liquidator!, 100_000n * USDC);
   await usdc.connect(liquidator).approve(morpho, 100_000n * USDC);
-  const rpc = hardhatRpc(provider);
-  const multicall = await (await ethers.deployContract("Multicall3")).getAddress();
-  const config = aConfig({
-    chain: { multicall },
-    pools: [{ pool: address, protocol: "morpho", assets: {} }],
-  });
-  const [reader] = createPoolReaders({ config, rpc, store: aBorrowerStore(), log: silentLogger });
-  const read = async () => (await reader!.read(await rpc.head(NEVER), NEVER)).book!;
+  const read = (await aReadPool(connection, address, "morpho")).startNode();
   return { ...world, liquidator: liquidator!, borrowers, read };
 }
 

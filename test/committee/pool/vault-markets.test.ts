@@ -1,17 +1,15 @@
 import { expect } from "chai";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
-import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { readListings } from "../../../committee/jobs/tripwires/listings.ts";
 import { requirePool } from "../../../scripts/live-pool/protocol.ts";
 import { flagWriteOffs } from "../../../scripts/assess/chain/write-offs.ts";
 import { deployVaultV2 } from "../../fixtures/adapters/deployVaultV2.ts";
 import { UNREAD_ROUTES, addUnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";
 import type { UnreadRoute } from "../../fixtures/adapters/unreadRoutes.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
 import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
-import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
+import { NEVER } from "./aLendingPool.ts";
+import { aReadPool } from "./aReadPool.ts";
 
 const USDC = 10n ** 6n;
 const connection = await network.create();
@@ -28,25 +26,14 @@ async function aVault() {
   const [, , , , first, second] = await ethers.getSigners();
   await borrow(first!, { market: steth, held: 100n, owed: 17_000n });
   await borrow(second!, { market: link, held: 5_000n, owed: 14_000n });
-  const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
-  const config = aConfig({
-    chain: { multicall },
-    pools: [{ pool: address, protocol: "morpho", assets: {} }],
-  });
+  const { startNode, pin } = await aReadPool(connection, address, "morpho");
   const read = async () => {
     // Shares are the median of recent blocks.
     await networkHelpers.mine(600);
-    const [reader] = createPoolReaders({ config, rpc, store: aBorrowerStore(), log: silentLogger });
-    const { loans, doubts } = (await reader!.read(await rpc.head(NEVER), NEVER)).book!;
+    const { loans, doubts } = await startNode()();
     return { doubts, loans: loans.map(({ debt, share }) => [Math.round(debt[0]!.usd), share?.toFixed(3)]) };
   };
-  const pinned = async () => ({
-    reader: rpc,
-    multicall,
-    blockHash: (await rpc.head(NEVER)).hash,
-    signal: NEVER,
-  });
-  return { ...world, read, pinned };
+  return { ...world, read, pin };
 }
 
 describe("A Morpho Vault V2", () => {
@@ -87,18 +74,18 @@ describe("A Morpho Vault V2", () => {
     await addUnreadRoute(connection, world, "reverts");
 
     const pool = lowerHex(world.address);
-    const at = await world.pinned();
+    const at = await world.pin();
     const read = { pool, found: await requirePool(pool, at), known: [], chain: { rpc } };
     expect((await flagWriteOffs(read, await rpc.head(NEVER), at)).join()).to.contain("could not be read");
   });
 
   it("is known to assess and to the tripwires, with its collaterals", async () => {
-    const { address, steth, link, pinned } = await networkHelpers.loadFixture(aVault);
+    const { address, steth, link, pin } = await networkHelpers.loadFixture(aVault);
     const { loanToken, collateralToken } = steth.params;
     const tokens = [loanToken, collateralToken, link.params.collateralToken].map(lowerHex);
-    const { title, assets: listings } = await requirePool(lowerHex(address), await pinned());
+    const { title, assets: listings } = await requirePool(lowerHex(address), await pin());
     expect([title, listings.map(({ asset }) => asset)]).to.deep.equal(["Morpho Vault V2", tokens]);
-    const { assets, liftOf } = await readListings(lowerHex(address), await pinned());
+    const { assets, liftOf } = await readListings(lowerHex(address), await pin());
     expect(assets.map(({ asset }) => asset)).to.deep.equal(tokens);
     expect(liftOf(tokens[1]!)[0]).to.contain("increaseAbsoluteCap");
   });

@@ -1,67 +1,31 @@
-import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/types";
 import { expect } from "chai";
-import { dataSlice, id, parseEther, toBeHex } from "ethers";
+import { dataSlice, id, toBeHex } from "ethers";
 import { network } from "hardhat";
 import { lowerHex } from "../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../committee/lib/logger.ts";
 import { healthOf, usdIn } from "../../../committee/pool/loan.ts";
-import { createPoolReaders } from "../../../committee/pool/pools.ts";
 import { findPool, PROTOCOLS } from "../../../committee/pool/protocols.ts";
-import type { PoolBook } from "../../../committee/pool/reader.ts";
 import { sendChecked } from "../../fixtures/adapters/deployCompoundV2.ts";
 import { toRatio, VENUS_KINDS, VENUS_NETWORK } from "../../fixtures/adapters/deployVenus.ts";
 import { addEModes, aVenusWithALoan, SET_FACTOR } from "../../fixtures/adapters/venusWorld.ts";
-import { aConfig } from "../../fixtures/committee/aConfig.ts";
-import { hardhatRpc } from "../../fixtures/committee/hardhatEndpoint.ts";
 import { expectNearly } from "../../fixtures/nearly.ts";
-import { NEVER, aBorrowerStore } from "./aLendingPool.ts";
+import { aBorrower, aReadPool, draw } from "./aReadPool.ts";
 
 const connection = await network.create(VENUS_NETWORK);
-const { ethers, networkHelpers } = connection;
-const rpc = hardhatRpc(connection.provider);
+const { networkHelpers } = connection;
 
 const LOANS = 200;
 const PRICES = [2_000, 40_000, 1, 300];
-
-/** A share from 0 to 1 that is the same in every run. */
-const draw = (name: string): number => Number(dataSlice(id(name), 0, 4)) / 2 ** 32;
-
-async function aBorrower(number: number): Promise<HardhatEthersSigner> {
-  const address = dataSlice(id(`borrower ${number}`), 12);
-  await networkHelpers.setBalance(address, parseEther("10"));
-
-  return ethers.getImpersonatedSigner(address);
-}
 
 for (const kind of VENUS_KINDS)
   describe(`The loans of Venus's ${kind} pool`, function () {
     this.timeout(900_000);
 
-    async function aReadPool() {
+    async function aPool() {
       const world = await aVenusWithALoan(connection, kind);
-      const multicall = lowerHex(await (await ethers.deployContract("Multicall3")).getAddress());
-      const pin = async () => ({
-        reader: rpc,
-        multicall,
-        blockHash: (await rpc.head(NEVER)).hash,
-        signal: NEVER,
-      });
-      const pools = [{ pool: lowerHex(world.pool.address), protocol: "venus" as const, assets: {} }];
 
-      function startNode(): () => Promise<PoolBook> {
-        const config = aConfig({ chain: { multicall }, pools });
-        const [reader] = createPoolReaders({ config, rpc, store: aBorrowerStore(), log: silentLogger });
-
-        return async () => {
-          const { book, problem } = await reader!.read(await rpc.head(NEVER), NEVER);
-          if (book === null) throw new Error(problem);
-          return book;
-        };
-      }
-
-      return { ...world, pin, startNode };
+      return { ...world, ...(await aReadPool(connection, world.pool.address, "venus")) };
     }
-    const load = () => networkHelpers.loadFixture(aReadPool);
+    const load = () => networkHelpers.loadFixture(aPool);
 
     it(`match getAccountLiquidity on ${LOANS} loans, after interest and a fall`, async () => {
       const world = await load();
@@ -72,7 +36,7 @@ for (const kind of VENUS_KINDS)
       if (vaiController !== null) await sendChecked(vaiController, pool.admin, "setBaseRate", toRatio(0.05));
 
       for (let number = 1; number < LOANS; number++) {
-        const borrower = await aBorrower(number);
+        const borrower = await aBorrower(connection, number);
         const pick = (name: string): number => Math.floor(4 * draw(`${name} ${number}`));
         const usd = 10 ** (1 + 4 * draw(`size ${number}`));
         const eMode = kind === "core" ? pick("mode") : 0;

@@ -1,17 +1,14 @@
 import { expect } from "chai";
 import { network } from "hardhat";
-import { createRpc } from "../../../../committee/chain/rpc.ts";
 import { diagnoseFeeds } from "../../../../committee/commands/doctor/feeds.ts";
-import { systemClock } from "../../../../committee/lib/clock.ts";
 import { lowerHex } from "../../../../committee/lib/hex.ts";
-import { silentLogger } from "../../../../committee/lib/logger.ts";
 import { MARKET_KIND } from "../../../../committee/chain/roster.ts";
 import { createMemoryHub } from "../../../fixtures/committee/memoryHub.ts";
 import { aCheck } from "../../../fixtures/committee/aCheck.ts";
 import { deployCommitteeChain, memberConfig, startMember } from "../../../fixtures/committee/aCommittee.ts";
 import type { CommitteeChain } from "../../../fixtures/committee/aCommittee.ts";
 import { aModel } from "../../../fixtures/committee/aModel.ts";
-import { hardhatEndpoint } from "../../../fixtures/committee/hardhatEndpoint.ts";
+import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { aMarket, memberKey, modelHashOf } from "../../../fixtures/deployOracle.ts";
 
 describe("The doctor of feeds", function () {
@@ -24,13 +21,7 @@ describe("The doctor of feeds", function () {
 
   const examine = async (overrides: Record<string, unknown> = {}) => {
     const { lines, check } = aCheck();
-    const rpc = createRpc({
-      endpoints: [hardhatEndpoint(chain.connection.provider)],
-      chainId: chain.connection.networkConfig.chainId ?? 31_337,
-      clock: systemClock,
-      log: silentLogger,
-      onFailure: () => undefined,
-    });
+    const rpc = hardhatRpc(chain.connection.provider);
     const [config, model] = [memberConfig(chain, 0, overrides), aModel(modelHashOf(0), 0.02)];
     const signer = lowerHex(memberKey(0).address);
     await diagnoseFeeds({ config, rpc, model, signer, check }, new AbortController().signal);

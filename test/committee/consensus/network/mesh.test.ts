@@ -84,6 +84,18 @@ describe("The mesh transport on loopback", function () {
     return `127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
+  /** Member 0 has dialled member 1, through a forwarder if there is a `change`. `received` and `refused` are the callee's. */
+  async function connectPair(change?: (bytes: Buffer) => Buffer) {
+    const received: [number, string][] = [];
+    const refused: string[] = [];
+    const callee = await start(1, 2, { received, refused });
+    const address = change === undefined ? callee.address() : await forwardTo(callee, change);
+    const caller = await start(0, 2, { addresses: ["", address] });
+    await eventually("connected", () => caller.connected().length === 1 && callee.connected().length === 1);
+
+    return { caller, callee, received, refused };
+  }
+
   afterEach(async () => {
     for (const server of forwarders.splice(0)) server.close();
     await Promise.all(running.splice(0).map((mesh) => mesh.close()));
@@ -210,9 +222,7 @@ describe("The mesh transport on loopback", function () {
   });
 
   it("closes the oldest stranger's connection beyond its limit, and never a member's", async () => {
-    const callee = await start(1, 2);
-    const caller = await start(0, 2, { addresses: ["", callee.address()] });
-    await eventually("connected", () => caller.connected().length === 1);
+    const { caller, callee } = await connectPair();
 
     const strangers: Socket[] = [];
     while (strangers.length <= MOST_CONNECTIONS) {
@@ -230,12 +240,8 @@ describe("The mesh transport on loopback", function () {
   });
 
   it("works through a forwarder, which can neither read a payload nor use the same bytes again", async () => {
-    const received: [number, string][] = [];
     const seen: Buffer[] = [];
-    const callee = await start(1, 2, { received });
-    const address = await forwardTo(callee, (bytes) => (seen.push(bytes), bytes));
-    const caller = await start(0, 2, { addresses: ["", address] });
-    await eventually("connected", () => caller.connected().length === 1);
+    const { caller, callee, received } = await connectPair((bytes) => (seen.push(bytes), bytes));
     caller.broadcast("a secret");
     await eventually("it is heard", () => received.length === 1);
     expect(Buffer.concat(seen).includes("Upgrade")).to.equal(false);
@@ -252,12 +258,8 @@ describe("The mesh transport on loopback", function () {
   };
   for (const [what, change] of Object.entries(changes)) {
     it(`ends a session in which a frame is ${what} on its way`, async () => {
-      const received: [number, string][] = [];
-      const refused: string[] = [];
-      const callee = await start(1, 2, { received, refused });
       let pass = (bytes: Buffer) => bytes;
-      const caller = await start(0, 2, { addresses: ["", await forwardTo(callee, (bytes) => pass(bytes))] });
-      await eventually("connected", () => caller.connected().length === 1);
+      const { caller, received, refused } = await connectPair((bytes) => pass(bytes));
 
       pass = (bytes) => {
         pass = (later) => later;
@@ -270,17 +272,12 @@ describe("The mesh transport on loopback", function () {
   }
 
   it("ends a session in which a frame is left out", async () => {
-    const received: [number, string][] = [];
-    const refused: string[] = [];
-    const callee = await start(1, 2, { received, refused });
     let isDropping = false;
-    const address = await forwardTo(callee, (bytes) => {
+    const { caller, received, refused } = await connectPair((bytes) => {
       const passed = isDropping ? Buffer.alloc(0) : bytes;
       isDropping = false;
       return passed;
     });
-    const caller = await start(0, 2, { addresses: ["", address] });
-    await eventually("connected", () => caller.connected().length === 1);
 
     isDropping = true;
     caller.broadcast("one");
@@ -302,21 +299,16 @@ describe("The mesh transport on loopback", function () {
   });
 
   it("comes back after a peer restarted", async () => {
-    const first = await start(1, 2);
-    const address = first.address();
-    const caller = await start(0, 2, { addresses: ["", address] });
-    await eventually("connected", () => caller.connected().length === 1);
-    await first.close();
+    const { caller, callee } = await connectPair();
+    const address = callee.address();
+    await callee.close();
     await eventually("gone", () => caller.connected().length === 0);
     await start(1, 2, { listen: address });
     await eventually("back", () => caller.connected().length === 1);
   });
 
   it("hears what a member said right before it stopped", async () => {
-    const received: [number, string][] = [];
-    const callee = await start(1, 2, { received });
-    const caller = await start(0, 2, { addresses: ["", callee.address()] });
-    await eventually("connected", () => caller.connected().length === 1 && callee.connected().length === 1);
+    const { caller, received } = await connectPair();
     caller.broadcast("the last word");
     await caller.close();
     await eventually("it is heard", () => received.length === 1);
@@ -324,11 +316,7 @@ describe("The mesh transport on loopback", function () {
   });
 
   it("ends a session that sends more than its share", async () => {
-    const refused: string[] = [];
-    const received: [number, string][] = [];
-    const callee = await start(1, 2, { refused, received });
-    const flooder = await start(0, 2, { addresses: ["", callee.address()] });
-    await eventually("connected", () => flooder.connected().length === 1);
+    const { caller: flooder, received, refused } = await connectPair();
     let sent = 0;
     await eventually("it is cut off", () => {
       for (let i = 0; i < 1_000; i++) flooder.broadcast("flood");
@@ -340,15 +328,9 @@ describe("The mesh transport on loopback", function () {
 
   it("says in a sentence that its port is taken", async () => {
     const mesh = await start(1, 2);
-    try {
-      await start(0, 2, { listen: mesh.address() });
-    } catch (error) {
-      expect(error).to.be.instanceOf(HttpError);
-      expect((error as Error).message).to.match(
-        /cannot listen on .*: the port is in use\. Free it or change/,
-      );
-      return;
-    }
-    throw new Error("It listened on a port that was taken.");
+    const error = await start(0, 2, { listen: mesh.address() }).catch((caught: unknown) => caught);
+
+    expect(error).to.be.instanceOf(HttpError);
+    expect((error as Error).message).to.match(/cannot listen on .*: the port is in use\. Free it or change/);
   });
 });

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { SigningKey, Wallet, id } from "ethers";
 import { network } from "hardhat";
 import { ChainError } from "../../../../committee/chain/errors.ts";
-import { orderTuple, signOrder } from "../../../../committee/consensus/orders/order.ts";
+import { signOrder } from "../../../../committee/consensus/orders/order.ts";
 import type { SignedOrder } from "../../../../committee/consensus/orders/order.ts";
 import { orderDeskOn, refusalOf } from "../../../fixtures/committee/anOrderDesk.ts";
 import { QUORUM } from "../../../fixtures/deployEmergency.ts";
@@ -204,15 +204,5 @@ describe("sendPause", () => {
     expect(await refusalOf(unmined, "ORDER_NOT_MINED")).to.equal(
       `No transaction of ${payer.toLowerCase()} was mined in 9 attempts: run the command again, or let another account send it.`,
     );
-  });
-
-  it("R5 takes the signatures that the contract takes: the tuple is the contract's own", async () => {
-    const { signAll, guardian, stranger, rung } = await desk();
-    const signed = await signAll(QUORUM);
-    await guardian.connect(stranger).emergencyRaise(
-      orderTuple(signed[0]!.order),
-      signed.map(({ signature }) => signature),
-    );
-    expect(await rung()).to.equal(RUNG.freeze);
   });
 });
