@@ -23,13 +23,21 @@ contract HostilePayload {
         if (from.codehash == codeHash) token.transferFrom(from, address(this), token.balanceOf(from));
     }
 
+    /// @dev In one step: Hardhat's chain records every step of a loop, which takes gigabytes.
     function burnAll() external pure {
-        for (uint256 i = 0; ; ++i) {}
+        assembly {
+            invalid()
+        }
     }
 
     /// @notice Burns all but a little of what it gets, and returns.
     function burnAlmostAll() external view {
-        while (gasleft() > 1_000) {}
+        while (gasleft() > 1_000) {
+            // About 400 gas in one step. The function reads no memory afterwards.
+            assembly {
+                mstore(0, keccak256(0, 0x800))
+            }
+        }
     }
 
     function revertWith(uint256 code) external pure {

@@ -20,7 +20,10 @@ contract JunkToken {
     function balanceOf(address) external view returns (uint256) {
         if (answer == Answer.Reverts) revert("no");
         if (answer == Answer.BurnsAll) {
-            while (true) {}
+            // In one step: Hardhat's chain records every step of a loop, which takes gigabytes.
+            assembly {
+                invalid()
+            }
         }
         if (answer == Answer.Byte) {
             assembly {
