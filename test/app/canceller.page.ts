@@ -6,6 +6,7 @@ import { compileFor } from "../../scripts/command-line/compile-for.ts";
 import { closeAll } from "../committee/alerts/aWebhook.ts";
 import { aFundedDao, aListener, startWatcher, untilShown } from "../committee/jobs/governance/aWatchedDao.ts";
 import { eventually } from "../fixtures/committee/aCommittee.ts";
+import { testClock } from "../fixtures/committee/testClock.ts";
 import { deployCanceller, listGateCalls } from "../fixtures/deployCanceller.ts";
 import { STATE } from "../fixtures/deployGovernance.ts";
 import { says, visit } from "./browser.ts";
@@ -56,7 +57,7 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
       await page.addInitScript("window.ethereum = { request: (call) => window.askWallet(call) }");
     };
 
-    await visit({ node: origin, path, prepare: connect }, async (page) => {
+    const visiting = visit({ node: origin, path, prepare: connect }, async (page) => {
       const sees = (text: string | RegExp): Promise<void> => says(page, text, PATIENCE_MS);
       const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
 
@@ -92,5 +93,6 @@ describe("The voting page of an existing DAO, from a node without a seat", funct
         (await canceller.queryFilter(canceller.filters.ExemptionRecorded(retirement.id))).length > 0;
       await eventually("the exemption is recorded", isRecorded);
     });
+    await testClock.alongside(visiting);
   });
 });
