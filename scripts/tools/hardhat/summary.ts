@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import type { TaskOverrideActionFunction } from "hardhat/types/tasks";
 import { errorResult } from "hardhat/utils/result";
+import { compileFor } from "../../command-line/compile-for.ts";
 import { duration } from "../../command-line/terminal.ts";
 import { table } from "../../report/markdown.ts";
 import { SCOPES, listTests } from "../scopes.ts";
@@ -117,9 +118,13 @@ function renderSlowest(path: string): string {
   return `${table(["slowest files", "seconds"], rows)}\n\nAll ${all.length} files took ${total} together.\n`;
 }
 
-export const runAllTests: TaskOverrideActionFunction = async (given, _hre, runSuper) => {
+export const runAllTests: TaskOverrideActionFunction = async (given, { globalOptions }, runSuper) => {
+  const { grep, testFiles, noCompile } = given as { grep?: string; testFiles: string[]; noCompile: boolean };
+
+  // In a process of its own, or the compiler's gigabyte would stay in this one while the tests run.
+  if (testFiles.length === 0 && !noCompile && !globalOptions.coverage) compileFor("all");
+
   const result: unknown = await runSuper(given);
-  const { grep } = given as { readonly grep?: string };
   if (grep !== undefined && ranTests === 0) {
     console.error(`No test's name matches --grep ${grep}: check the pattern.`);
     return errorResult();
