@@ -1,6 +1,7 @@
 // The formats that are new in 0.10.0. Its node was stopped while a stuck feed had LINK frozen and held, an emergency order
 // waited for signatures, and the webhook was down.
 import { expect } from "chai";
+import { expectNearly } from "../fixtures/nearly.ts";
 import { PriceVerdicts } from "../../committee/jobs/tripwires/holds/prices.ts";
 import type { Note } from "../../committee/jobs/tripwires/freeze-note.ts";
 import { Incidents } from "../../committee/jobs/tripwires/incidents.ts";
@@ -33,7 +34,7 @@ describe("What a node of 0.10.0 has stored in the middle of an incident", functi
     const [freeze] = openNotes<Note>(store, ORACLE, "freezes").all.values();
 
     expect(freeze).to.nested.include({ "frozen.block.number": 7_753n, "accepted.ratio": 1 });
-    expect(freeze?.frozen?.standing.ratio).to.be.closeTo(0.648, 0.001);
+    expectNearly(freeze?.frozen?.standing.ratio, 0.648, 0.001);
     expect(new OpenGaps(store).isOpen({ pool: POOL, asset: LINK })).to.equal(true);
     expect(new PriceVerdicts(POOL, store).higherUsdOf(LINK)).to.equal(12.9628165);
   });

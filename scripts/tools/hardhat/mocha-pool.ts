@@ -36,7 +36,7 @@ export interface Reply {
 const RENEW_BYTES = 0.9e9;
 
 /** What a process may need in the middle of a file. */
-const WORKER_BYTES = 1.3e9;
+const WORKER_BYTES = 1.5e9;
 
 const countWorkers = (): number =>
   Math.max(1, Math.min(availableParallelism(), Math.floor(process.availableMemory() / WORKER_BYTES)));

@@ -77,7 +77,12 @@ async function answer(): Promise<void> {
 
 useFixedGas();
 useFastCrypto();
-trackChains((await import("hardhat")).default);
+
+const { default: hre } = await import("hardhat");
+trackChains(hre);
+
+// The first connection changes chai's matchers, so a file would otherwise depend on those before it. This one sends nothing.
+await hre.network.create("localhost");
 
 process.stdout.write = hold;
 process.stderr.write = hold;
