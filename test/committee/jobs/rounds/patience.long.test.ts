@@ -38,7 +38,10 @@ describe("Seven nodes with the default waits, whose scores take long", function 
   const nodes: RunningNode[] = [];
   afterEach(() => Promise.all(nodes.splice(0).map((node) => node.close())));
 
-  async function start(worried: readonly number[], fault: (from: number) => Fault = () => undefined) {
+  async function start(
+    worried: readonly number[],
+    fault: (from: number, to: number) => Fault = () => undefined,
+  ) {
     const chain = await connection.networkHelpers.loadFixture(deployCommitteeChain);
     const hub = createMemoryHub({ fault });
 
@@ -64,7 +67,8 @@ describe("Seven nodes with the default waits, whose scores take long", function 
 
   for (const worried of [[], [5], [2, 3, 4, 5]])
     it(`report ${worried.length} worried members, and do without one that is connected and silent`, async () => {
-      const chain = await start(worried, (from) => (from === 6 ? "drop" : undefined));
+      // If it heard the others, it would send a report of all seven whenever its turn comes first.
+      const chain = await start(worried, (from, to) => (from === 6 || to === 6 ? "drop" : undefined));
 
       expect((await playRound(chain)).contributors).to.equal(6n);
     });
