@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
+import { expectNearly } from "../fixtures/nearly.ts";
 import { describeObstacles } from "../../app/loan/obstacles.ts";
 import { describeLoans } from "../../app/loan/view.ts";
 import { NO_RUN, stateAt, withLines } from "../../app/run.ts";
@@ -61,7 +62,7 @@ describe("A recording without a version", () => {
     expect(loans).to.have.length.above(0);
     for (const { assets, health } of loans) {
       const sum = (key: "backingUsd" | "debtUsd"): number => assets.reduce((all, one) => all + one[key], 0);
-      expect(sum("backingUsd") / sum("debtUsd")).to.be.closeTo(health!, 1e-9);
+      expectNearly(sum("backingUsd") / sum("debtUsd"), health!, 1e-9);
     }
     for (const answer of answers) {
       const view = describeLoans({

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { expectNearly } from "../fixtures/nearly.ts";
 import { listLossFiles } from "../../scripts/demo/incident/loss-file.ts";
 import { replayFile } from "../bench/incidents/measure.ts";
 import { drawTable } from "../bench/incidents/table.ts";
@@ -11,8 +12,8 @@ describe("The files that the draft, deploy and config write for a public chain",
   it("limit Qubit's unbacked loans by caps, and then freeze the pool", async () => {
     const row = await replay("qubit");
 
-    expect(row.unprotectedUsd).to.be.closeTo(row.reportedUsd, 0.01 * row.reportedUsd);
-    expect(row.earlierUsd).to.be.closeTo(row.unprotectedUsd, 0.01 * row.reportedUsd);
+    expectNearly(row.unprotectedUsd, row.reportedUsd, 0.01 * row.reportedUsd);
+    expectNearly(row.earlierUsd, row.unprotectedUsd, 0.01 * row.reportedUsd);
     expect(row.withoutNodesUsd).to.be.below(row.unprotectedUsd / 4);
     expect(row.nowUsd).to.be.within(1e6, row.withoutNodesUsd / 2);
     expect(drawTable([row])).to.match(/caps \d+\.\d, supply-jump after \d+ s[^]*at least half in 1 of 1/);
@@ -21,7 +22,7 @@ describe("The files that the draft, deploy and config write for a public chain",
   it("save nothing of a liquidation at a price that is 2.85 % too low, and the table says so", async () => {
     const row = await replay("aave-wsteth");
 
-    expect(row.nowUsd).to.be.closeTo(row.reportedUsd, 0.02 * row.reportedUsd);
+    expectNearly(row.nowUsd, row.reportedUsd, 0.02 * row.reportedUsd);
     expect(drawTable([row])).to.match(/ 0 % +\| nothing[^]*at least half in 0 of 1/);
   });
 });
