@@ -38,7 +38,7 @@ const RUN_EACH = `
   const outcomes = [];
   const print = process.stdout.write.bind(process.stdout);
   const exit = process.exit.bind(process);
-  process.exit = (code) => (process.exitCode = code);
+  process.exit = () => undefined;
   for (const [i, [program, ...args]] of JSON.parse(process.argv[1]).entries()) {
     const outcome = { code: 0, stdout: "", stderr: "" };
     for (const name of ["stdout", "stderr"]) process[name].write = (text) => (outcome[name] += text);

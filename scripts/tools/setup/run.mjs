@@ -21,6 +21,8 @@ async function prepare({ contracts, derives, needs, help }) {
   }
   useWritableFolders();
   const node = await chooseNode();
+  // Node then strips and compiles each source once, not in every process: a node starts in half the time.
+  process.env.NODE_COMPILE_CACHE ??= inRoot(".breakwater", "compiled");
   if (help) return node;
   // Deriving compiles every contract, and some of them import packages that the demo leaves out.
   await install(node, derives && isDerivedStale() ? "everything" : needs);
@@ -28,8 +30,6 @@ async function prepare({ contracts, derives, needs, help }) {
   const folders = [inRoot("node_modules", ".bin"), ...(node === process.execPath ? [] : [dirname(node)])];
   process.env.PATH = [...folders, process.env.PATH].join(delimiter);
   process.env.HARDHAT_DISABLE_TELEMETRY = "true";
-  // Node then strips and compiles each source once, not in every process: a node starts in half the time.
-  process.env.NODE_COMPILE_CACHE ??= inRoot(".breakwater", "compiled");
   if (derives) refreshDerived(node);
   if (contracts) compile(node);
   return node;
