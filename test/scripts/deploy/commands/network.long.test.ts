@@ -1,10 +1,11 @@
+import { execFile } from "node:child_process";
 import { rmSync } from "node:fs";
 import { expect } from "chai";
 import { computeAddress } from "ethers";
 import { network } from "hardhat";
 import { serveRpc } from "../../../../scripts/local-chain/rpc.ts";
 import type { RpcServer } from "../../../../scripts/local-chain/rpc.ts";
-import { FILE, KEYS, SIGNERS, aTrial } from "../../../fixtures/aTrial.ts";
+import { ENTRY, FILE, KEYS, SIGNERS, aTrial } from "../../../fixtures/aTrial.ts";
 import { GREEN } from "../../../fixtures/anExample.ts";
 
 const SEPOLIA = 11_155_111;
@@ -14,8 +15,16 @@ describe("npx breakwater deploy and check with --network", function () {
   let server: RpcServer;
   let trial: Awaited<ReturnType<typeof aTrial>>;
 
+  /** In a process of its own, because Hardhat reads each of its variables only once. */
+  const start = (...words: string[]): Promise<string> =>
+    new Promise((resolve) => {
+      execFile(process.execPath, [ENTRY, ...words], { cwd: trial.folder }, (error, stdout, stderr) => {
+        resolve(error === null ? stdout : stdout + stderr);
+      });
+    });
+
   const run = (command: string, ...words: string[]): Promise<string> =>
-    trial.command(command, "--parameters", FILE, ...words).catch(String);
+    start(command, "--parameters", FILE, ...words);
 
   before(async () => {
     server = await serveRpc((await network.create({ override: { chainId: SEPOLIA } })).provider, 0);
@@ -64,9 +73,9 @@ describe("npx breakwater deploy and check with --network", function () {
     const owner = ["--owner", computeAddress(KEYS.deployer), "--signers", SIGNERS.join(",")];
     const words = ["--network", "sepolia", "--parameters", "deployments/parameters/own.json"];
 
-    await trial.command("market", "--network", "sepolia", "--name", "own", ...owner);
-    await trial.command("deploy", ...words, "--send");
+    await start("market", "--network", "sepolia", "--name", "own", ...owner);
+    await start("deploy", ...words, "--send");
 
-    expect(await trial.command("check", ...words)).to.match(GREEN);
+    expect(await start("check", ...words)).to.match(GREEN);
   });
 });
