@@ -3,7 +3,6 @@ import { network } from "hardhat";
 import type { NetworkConnection } from "hardhat/types/network";
 import type { ProposalForm } from "../../../../committee/page/propose/types.ts";
 import { DAO_KINDS, deployExistingDao } from "../../../fixtures/anExistingDao.ts";
-import { eventually } from "../../../fixtures/committee/aCommittee.ts";
 import { hardhatRpc } from "../../../fixtures/committee/hardhatEndpoint.ts";
 import { aProposingPage } from "./aProposingPage.ts";
 import type { ProposingPage } from "./aProposingPage.ts";
@@ -35,10 +34,14 @@ describe("The previews of a node", function () {
     };
   }
 
-  /** Resolves once the node has the proposal: it has then answered a later request. */
+  /** Resolves once the node knows what visitors have done so far: it has then answered a later request. */
+  async function awaitNode(): Promise<void> {
+    for (let later = 0; later < 2; later++) await page.post("{");
+  }
+
   async function arrive(calls: number, signal?: AbortSignal) {
     const answer = page.post(page.toBody({ calls: listCalls(calls) }), signal);
-    for (let later = 0; later < 2; later++) await page.post("{");
+    await awaitNode();
 
     return { answer };
   }
@@ -167,7 +170,7 @@ describe("The previews of a node", function () {
     const before = requests;
     leaving.abort();
     await Promise.allSettled(left.map(({ answer }) => answer));
-    await eventually("the node has seen them leave", async () => (await page.post("{}")).status === 400);
+    await awaitNode();
     release();
 
     expect((await (await arrive(1)).answer).status).to.equal(200);
