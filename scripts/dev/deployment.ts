@@ -56,6 +56,8 @@ const BREAKWATER = join(import.meta.dirname, "../breakwater.ts");
 
 export interface Site {
   readonly chain: LocalChain;
+  /** Unix seconds. Quiet hours pass until then. */
+  readonly present: number;
   /** Fires at Ctrl-C. */
   readonly signal: AbortSignal;
 }

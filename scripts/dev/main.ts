@@ -2,11 +2,10 @@ import { once } from "node:events";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { artifacts } from "hardhat";
 import { messageOf } from "../../committee/lib/errors.ts";
 import type { DashboardState } from "../../committee/page/dashboard/types.ts";
 import { print } from "../command-line/terminal.ts";
-import { startChain } from "../local-chain/chain.ts";
+import { skipStackTraces, startChain } from "../local-chain/chain.ts";
 import type { LocalChain } from "../local-chain/chain.ts";
 import { addressOf } from "../planning/plan.ts";
 import { DEVELOPER, VISITOR } from "./accounts.ts";
@@ -28,13 +27,20 @@ import { OutsideMarket } from "./prices.ts";
 import { startServer } from "./server.ts";
 
 const USUAL_PORT = 8545;
-/** The chain begins so long ago, and quiet hours pass until now. */
+/** The chain begins so long before the present, and quiet hours pass until then. */
 const QUIET_S = 10 * 86_400;
+const WEEK_S = 7 * 86_400;
+/** Tuesday at noon. Unix time began on a Thursday. */
+const TIME_OF_WEEK_S = 5.5 * 86_400;
 const TICK_MS = 1_000;
 const PRELOAD_TRIES = 20;
 
 const PROPOSAL_FILE = "proposal.txt";
 const PROPOSAL = "# Raise the LTV of LINK\nLINK's LTV to 67 % if its score is below 30 %\n";
+
+/** The models read the time of the week, so the chain's present is the next Tuesday: every start then has the same scores. */
+const findPresent = (): number =>
+  TIME_OF_WEEK_S + WEEK_S * Math.ceil((Date.now() / 1_000 - TIME_OF_WEEK_S) / WEEK_S);
 
 /** Runs the local system until a signal ends it, or a node does. */
 export async function main(ports: Ports): Promise<void> {
@@ -49,12 +55,9 @@ export async function main(ports: Ports): Promise<void> {
       stop.abort();
     });
 
-  // Hardhat would read every build for its stack traces, which takes seconds and hundreds of MB.
-  artifacts.getAllBuildInfoIds = () => Promise.resolve(new Set());
-  const site = {
-    chain: await startChain(Math.floor(Date.now() / 1_000) - QUIET_S, ports.port),
-    signal: stop.signal,
-  };
+  skipStackTraces();
+  const present = findPresent();
+  const site = { chain: await startChain(present - QUIET_S, ports.port), present, signal: stop.signal };
   const nodes: RunningNode[] = [];
   process.chdir(folder);
 
@@ -121,7 +124,7 @@ async function prepareChain(site: Site) {
   const contracts = await connectContracts(chain, deployment);
 
   print("Opening the loans and two votes, and taking the candidate models into shadow.");
-  await market.pass(deployment.chain.provider, Date.now() / 1_000);
+  await market.pass(deployment.chain.provider, site.present);
   await beginEpoch(chain, deployment);
   await shadowCandidates(chain, deployment);
   await openLoans(contracts, await chain.now());
