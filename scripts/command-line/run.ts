@@ -53,7 +53,7 @@ export async function runCommand<Input>(command: Command<Input>, load: Load<Inpu
   endWithReader();
 
   const code = await toRunner(command, load)(process.argv.slice(2));
-  if (code !== 0) process.exitCode = code;
+  process.exitCode = code === 0 ? (process.exitCode ?? 0) : code;
 }
 
 /** The project's own errors have a code and a sentence; the system's say which file or what else it refused. */

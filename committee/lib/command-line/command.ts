@@ -57,11 +57,14 @@ export function defineCommand<const O extends Options, Input>(
   return { ...command, read: (values, words) => command.read(values as Values<O>, words) };
 }
 
-/** Ends the process when whoever read its output has read enough, as `head` does. */
+/** As a shell reports a program that SIGPIPE has ended. */
+const EXIT_CUT_OFF = 141;
+
+/** Ends the process when whoever read its output has read enough, as `head` does. Only a finished command can have succeeded. */
 export function endWithReader(): void {
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code !== "EPIPE") throw error;
-    process.exit();
+    process.exit(process.exitCode ?? EXIT_CUT_OFF);
   });
 }
 

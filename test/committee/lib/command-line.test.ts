@@ -123,11 +123,12 @@ describe("A command whose reader has read enough", () => {
     return execFileSync("bash", ["-c", shell, process.execPath, program], { encoding: "utf8" });
   }
 
-  it("ends without a word", () => {
-    expect(runIntoHead("await new Promise(() => setInterval(write, 1));")).to.equal("a line\n0\n");
+  it("ends without a word, and claims no success", () => {
+    expect(runIntoHead("await new Promise(() => setInterval(write, 1));")).to.equal("a line\n141\n");
   });
 
   it("keeps the exit code of its result", () => {
+    expect(runIntoHead("write(); return 0;")).to.equal("a line\n0\n");
     expect(runIntoHead("write(); return 3;")).to.equal("a line\n3\n");
   });
 });
