@@ -1,3 +1,4 @@
+import { dataLength, dataSlice } from "ethers";
 import { ChainError } from "../../../committee/chain/errors.ts";
 import type { Rpc } from "../../../committee/chain/rpc.ts";
 import { linked, namesOfImmutables, withoutMetadata } from "../../planning/artifacts.ts";
@@ -25,6 +26,22 @@ const RELEASED: Readonly<
 
 const SIGNAL = new AbortController().signal;
 const OTHER_CODE = "the code is not the reviewed source's";
+
+/** Release 0.9.0 had a subclass wherever today's contract has a last argument that switches a part on. */
+function findSubclass({ artifact, code }: PlannedContract): string {
+  const lastWord = BigInt(dataSlice(code, dataLength(code) - 32));
+
+  switch (artifact.contractName) {
+    case "SkillLedger":
+      return lastWord === 1n ? "SkillLedger" : "SampledSkillLedger";
+    case "AaveV3PauseAdapter":
+      return lastWord === 0n ? "AaveV3PauseAdapter" : "AaveV3LendingPauseAdapter";
+    case "CometV3PauseAdapter":
+      return "CometV3SharedPauseAdapter";
+    default:
+      return artifact.contractName;
+  }
+}
 
 function blankOut(code: string, places: Places): string {
   const bytes = Buffer.from(code.slice(2), "hex");
@@ -68,7 +85,8 @@ export async function checkCode(
   if (reviewed === null && artifact.contractName === "PriceBound" && contract.isProvenByAddress === true)
     return { differences: [] };
   const libraries = new Map(contracts.map((one) => [one.id, one.address]));
-  for (const [release, { [artifact.contractName]: earlier }] of Object.entries(RELEASED)) {
+  for (const [release, codes] of Object.entries(RELEASED)) {
+    const earlier = codes[findSubclass(contract)] ?? codes[artifact.contractName];
     if (earlier === undefined) continue;
     const creation = linked({ ...artifact, ...earlier }, libraries) + code.slice(artifact.bytecode.length);
     if (isLive(await leftBy(rpc, address, creation), earlier.readAtCreation))

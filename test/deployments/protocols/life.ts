@@ -134,7 +134,8 @@ export function testLife<Opened extends OpenedPool>(row: Row<Opened>) {
     const { advice, refusal, whileOpen, replaced, titles, expectLive } = await load(replacePreviousCode);
 
     expect(refusal).to.contain(advice);
-    expect(whileOpen, whileOpen).to.contain("differ from what was reviewed").and.not.contain(advice);
+    expect(whileOpen.match(/^DIFF [^:]+/gm), whileOpen).to.deep.equal(["DIFF  replacements"]);
+    expect(whileOpen).to.contain("as release 0.9.0 has it").and.not.contain(advice);
     expect(replaced).to.have.members([...REFUSED, "ShadowLedger", ...row.alsoReplaced]);
     for (const title of row.takeover) expect(titles).to.contain(title);
     await expectLive();
