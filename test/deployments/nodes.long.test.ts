@@ -4,6 +4,7 @@ import { RUNG } from "../../contracts/testing/worlds.ts";
 import { readRefusal } from "../fixtures/aGate.ts";
 import { FILE } from "../fixtures/aTrial.ts";
 import { DAO } from "../fixtures/anExample.ts";
+import { eventually } from "../fixtures/committee/aCommittee.ts";
 import { startBreakwater } from "../fixtures/runBreakwater.ts";
 import { anAavePoolWithKeys } from "./aave.ts";
 import type { AavePool } from "./aave.ts";
@@ -111,15 +112,17 @@ describe("Nodes and keepers", function () {
       "--status",
       ANY_PORT,
     ];
-    pool.nameAsReplaced("Deleverager");
-    await pool.passTimelock();
-
     nodes.push(startBreakwater(pool.folder, words));
     const [, status] = await nodes[0]!.waitFor(/"node.ready","http":"([^"]+)"/);
+    const readHealth = async (): Promise<string> => (await fetch(`http://${status!}/readyz`)).text();
+    expect(await readHealth()).to.match(/"successor",\s*"ok":\s*true/);
 
-    expect(await (await fetch(`http://${status!}/readyz`)).text()).to.contain(
-      `replaced by ${pool.readAddress("Deleverager").toLowerCase()}`,
-    );
+    pool.nameAsReplaced("Deleverager");
+    await pool.passTimelock();
+    await pool.networkHelpers.time.increase(60);
+
+    const advice = `replaced by ${pool.readAddress("Deleverager").toLowerCase()}`;
+    await eventually("the keeper's advice", async () => (await readHealth()).includes(advice));
   });
 
   it("refuse a guardian and a ledger of 0.9.0, and then follow each successor although no operator does anything", async () => {

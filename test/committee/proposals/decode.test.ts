@@ -137,9 +137,49 @@ describe("decodeActions", () => {
   });
 
   describe("calls within calls", () => {
-    for (const [name, wrap] of WRAPPERS) {
+    const [signature, bare] = ["transferOwnership(address)", `0x${takeover.slice(10)}`];
+    const [a, b] = [id("a"), id("b")];
+
+    /** As their makers declare them: `WRAPPERS` follows the decoder's own table. */
+    const declared: Readonly<Record<string, readonly unknown[]>> = {
+      "multicall(bytes[])": [[takeover]],
+      "aggregate3((address,bool,bytes)[])": [[[VAULT, true, takeover]]],
+      "scheduleBatch(address[],uint256[],bytes[],bytes32,bytes32,uint256)": [
+        [VAULT],
+        [0],
+        [takeover],
+        a,
+        b,
+        0,
+      ],
+      "execute(address,uint256,bytes,bytes32,bytes32)": [VAULT, 0, takeover, a, b],
+      "queueTransaction(address,uint256,string,bytes,uint256)": [VAULT, 0, signature, bare, 1],
+      "queue(address[],uint256[],string[],bytes[],bool[])": [[VAULT], [0], [signature], [bare], [false]],
+      "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)": [
+        VAULT,
+        0,
+        takeover,
+        0,
+        0,
+        0,
+        0,
+        VAULT,
+        VAULT,
+        "0x",
+      ],
+      "propose(address[],uint256[],bytes[],string)": [[VAULT], [0], [takeover], "nothing to see"],
+      "upgradeToAndCall(address,bytes)": [VAULT, takeover],
+    };
+    const carriers = [
+      ...WRAPPERS.map(([name, wrap]) => [name, wrap(VAULT, takeover)] as const),
+      ...Object.entries(declared).map(
+        ([name, args]) => [`the declared ${name}`, call(name, ...args)] as const,
+      ),
+    ];
+
+    for (const [name, calldata] of carriers) {
       it(`looks through ${name}`, () => {
-        const kinds = effects({ calldata: wrap(VAULT, takeover) }).filter(([, kind]) => kind === "control");
+        const kinds = effects({ calldata }).filter(([, kind]) => kind === "control");
         expect(kinds).to.have.lengthOf(1);
         expect(kinds[0]?.[2]).to.equal(STRANGER);
         expect(kinds[0]?.[0]).to.match(/^1\.1/);
