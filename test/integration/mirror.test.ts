@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { Signature, ZeroAddress, concat, id, recoverAddress } from "ethers";
 import type { ContractTransactionResponse } from "ethers";
+import { revertDataOf } from "../../scripts/deploy/engine/reverts.ts";
 import { homeConfiguration } from "../../scripts/deploy/mirror.ts";
 import type { Report } from "../fixtures/aReport.ts";
 import { STATUS } from "../fixtures/aScore.ts";
@@ -36,10 +37,10 @@ async function expectRefused(suite: OracleSuite, oracle: MirrorOracle, sent: Rep
     .withArgs(member, recovered, signer);
 }
 
-/** The words that a report stored, market by market; or the name of the error that refused it. */
+/** The words that a report stored, market by market; or the selector of the error that refused it. */
 async function outcomeOf(sending: Promise<ContractTransactionResponse>): Promise<readonly string[]> {
   const sent = await sending.catch((error: unknown) => error as Error);
-  if (sent instanceof Error) return [/custom error '(\w+)/.exec(sent.message)?.[1] ?? sent.message];
+  if (sent instanceof Error) return [revertDataOf(sent)?.slice(0, 10) ?? sent.message];
   const receipt = await sent.wait();
   return receipt?.logs.slice(0, -1).map(({ topics, data }) => [...topics, data].join(" ")) ?? [];
 }

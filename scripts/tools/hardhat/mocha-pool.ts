@@ -22,8 +22,8 @@ export interface Job {
   readonly options: MochaOptions;
   /** Whether every test is named. Otherwise only failures are. */
   readonly isListed: boolean;
-  /** Whether the output is shown at once, and not when the file has ended. */
-  readonly isLive: boolean;
+  /** A file that is run alone shows its output at once, may use `only`, and gets Solidity's stack traces. */
+  readonly isAlone: boolean;
 }
 
 export interface Reply {
@@ -66,13 +66,11 @@ function ask(worker: ChildProcess, job: Job): Promise<Reply> {
 
 export async function runFiles(
   files: readonly string[],
-  { options: given, isListed }: Pick<Job, "options" | "isListed">,
+  { options, isListed }: Pick<Job, "options" | "isListed">,
   onResult: (result: FileResult, output: string) => void,
 ): Promise<void> {
   const waiting = [...files];
-  const isLive = isListed && files.length === 1;
-  // A forgotten `only` would hide the other tests of its file.
-  const options = { ...given, forbidOnly: files.length > 1 };
+  const isAlone = isListed && files.length === 1;
 
   async function work(): Promise<void> {
     let worker: ChildProcess | undefined;
@@ -81,7 +79,7 @@ export async function runFiles(
       worker ??= startWorker();
 
       const begun = performance.now();
-      const reply = await ask(worker, { file: resolve(file), options, isListed, isLive });
+      const reply = await ask(worker, { file: resolve(file), options, isListed, isAlone });
       onResult({ file, ...reply.counts, seconds: (performance.now() - begun) / 1_000 }, reply.output);
 
       // A failed test may have left timers or servers behind.

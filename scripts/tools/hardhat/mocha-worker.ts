@@ -14,7 +14,7 @@ let runner: Mocha.Runner | undefined;
 let held = "";
 
 function hold(text: string | Uint8Array, ...rest: unknown[]): boolean {
-  if (job.isLive) show(text);
+  if (job.isAlone) show(text);
   else held += Buffer.from(text).toString();
 
   const done = rest.at(-1);
@@ -48,8 +48,11 @@ class QuietReporter extends Mocha.reporters.Base {
   }
 }
 
-async function runFile({ file, options, isListed }: Job): Promise<Reply["counts"]> {
-  const mocha = new Mocha({ ...options, reporter: isListed ? ListReporter : QuietReporter }).addFile(file);
+async function runFile({ file, options, isListed, isAlone }: Job): Promise<Reply["counts"]> {
+  if (!isAlone) skipStackTraces();
+
+  const reporter = isListed ? ListReporter : QuietReporter;
+  const mocha = new Mocha({ ...options, reporter, forbidOnly: !isAlone }).addFile(file);
   await mocha.loadFilesAsync();
 
   return new Promise((resolve) => {
@@ -79,6 +82,7 @@ useFixedGas();
 useFastCrypto();
 
 const { default: hre } = await import("hardhat");
+const { skipStackTraces } = await import("../../local-chain/chain.ts");
 trackChains(hre);
 
 // The first connection changes chai's matchers, so a file would otherwise depend on those before it. This one sends nothing.
