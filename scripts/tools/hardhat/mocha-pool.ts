@@ -4,6 +4,7 @@ import type { ChildProcess } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import type { MochaOptions } from "mocha";
+import { isLong } from "./test-files.ts";
 
 export interface Counts {
   readonly passed: number;
@@ -38,8 +39,12 @@ const RENEW_BYTES = 0.9e9;
 /** What a process may need in the middle of a file. */
 const WORKER_BYTES = 1.5e9;
 
-const countWorkers = (): number =>
-  Math.max(1, Math.min(availableParallelism(), Math.floor(process.availableMemory() / WORKER_BYTES)));
+/** Long tests often wait for a node, a browser or an installation, so they get a process more than there are cores. */
+function countWorkers(files: readonly string[]): number {
+  const wanted = availableParallelism() + Number(files.every(isLong));
+
+  return Math.max(1, Math.min(wanted, Math.floor(process.availableMemory() / WORKER_BYTES)));
+}
 
 const startWorker = (): ChildProcess =>
   fork(join(import.meta.dirname, "mocha-worker.ts"), {
@@ -92,5 +97,5 @@ export async function runFiles(
     }
   }
 
-  await Promise.all(Array.from({ length: countWorkers() }, work));
+  await Promise.all(Array.from({ length: countWorkers(files) }, work));
 }
