@@ -50,11 +50,14 @@ const passHours = ({ run }: AavePool, ...words: string[]): Promise<string> =>
 
 /** Makes blocks as a chain does, until every node has logged a match. */
 async function mineUntil(
-  { networkHelpers }: AavePool,
+  { connection: { provider }, networkHelpers }: AavePool,
   nodes: readonly Node[],
   pattern: RegExp,
 ): Promise<void> {
-  const miner = setInterval(() => void networkHelpers.time.increase(12), 1_000);
+  // `time.increase` names the next block's time, which a node's transaction may take first.
+  const mine = () =>
+    provider.request({ method: "evm_increaseTime", params: [12] }).then(() => networkHelpers.mine());
+  const miner = setInterval(() => void mine(), 1_000);
 
   await Promise.all(nodes.map((node) => node.waitFor(pattern))).finally(() => {
     clearInterval(miner);

@@ -34,6 +34,7 @@ import {
   eventually,
   gasKey,
   startMember,
+  withTime,
 } from "../fixtures/committee/aCommittee.ts";
 import { createMemoryHub } from "../fixtures/committee/memoryHub.ts";
 import { deployEmergency } from "../fixtures/deployEmergency.ts";
@@ -72,7 +73,7 @@ async function aRound(): Promise<World> {
     );
 
     try {
-      await Promise.all(starts);
+      await withTime(Promise.all(starts));
       await eventually("the report", async () => (await readRecords())[0]!.round === round);
       return { result: (await readRecords()).map(String) };
     } finally {
