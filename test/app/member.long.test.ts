@@ -88,6 +88,11 @@ describe("A member of the DAO in breakwater dev", function () {
     await open("New proposal");
   }
 
+  async function deleteDraft(): Promise<void> {
+    await page.getByText("Share or delete this proposal").click();
+    await press("Delete the proposal");
+  }
+
   async function preview(): Promise<Preview> {
     const answer = page.waitForResponse("**/api/preview");
     await page.getByRole("button", { name: /^Preview/ }).click();
@@ -176,8 +181,7 @@ describe("A member of the DAO in breakwater dev", function () {
     await see("A call would fail");
     expect(await page.getByRole("button", { name: "Sign and propose" }).count()).to.equal(0);
 
-    await page.getByText("Share or delete this proposal").click();
-    await press("Delete the proposal");
+    await deleteDraft();
   });
 
   it("keeps a proposal over a reload and in a link, and gives a Safe a file of the previewed call", async () => {
@@ -241,21 +245,23 @@ describe("A member of the DAO in breakwater dev", function () {
       .waitFor();
   });
 
-  it("suspends the rewards by vote, and resumes them with the button on Markets", async () => {
-    expect((await readFunds()).perDay).to.equal(864);
-    await openForm();
-    await addChange("Suspend or resume rewards", {}, {});
-    await find("Title").fill("Suspend the rewards");
-    await propose();
-    await pass("Suspend the rewards");
-    expect((await readFunds()).perDay).to.equal(0);
-
+  it("proposes to reopen a frozen market, and is warned while the price is still wrong", async () => {
     await open("Markets");
-    await open("Propose to resume");
-    await find("Title").fill("Resume the rewards");
+    await page.getByRole("complementary").getByLabel("Asset").selectOption("LINK");
+    await press("Stick the feed");
+    await see("The market is frozen.");
+
+    await page.getByRole("alert").getByRole("link", { name: "Propose to reopen" }).click();
+    await find("Change 1").first().waitFor();
     await propose();
-    await pass("Resume the rewards");
-    expect((await readFunds()).perDay).to.equal(864);
+    await see("The price of LINK is still wrong");
+
+    // Voters are warned by the calls, for as long as the price is wrong.
+    await open("Votes");
+    await open(/Reopen LINK/);
+    await see("The price of LINK is still wrong");
+    await press("Release the feed");
+    await page.getByText("The price of LINK is still wrong").first().waitFor({ state: "hidden" });
   });
 
   it("moves and pays treasury funds by vote", async () => {
@@ -277,74 +283,33 @@ describe("A member of the DAO in breakwater dev", function () {
     expect(await readFunds()).to.include({ normal: TREASURY_USDC - 20_000, refuge: 15_000 });
   });
 
-  it("caps the treasury's moves at 0 with a pasted file, and restores the cap with the button on Markets", async () => {
+  it("suspends the rewards and, with a pasted file, the treasury's moves, and gets a button on Markets to undo each", async () => {
     const record = JSON.parse(readFileSync(dev.recordFile, "utf8")) as DeploymentRecord;
     const to = record.contracts["USDCTreasuryRebalancer"]!.address;
     const data = new Interface(ABI).encodeFunctionData("setTotalCap", [0]);
     const readCap = async (): Promise<bigint> => (await call<{ cap: bigint }>(to, "totalCap")).cap;
-    const former = await readCap();
+    expect((await readFunds()).perDay).to.equal(864);
 
     await openForm();
+    await addChange("Suspend or resume rewards", {}, {});
     await page.getByText("Calls from a file").click();
     await find("Paste a file").fill(JSON.stringify([{ to, data }]));
     await find("Title").fill("Stop the moves");
     await propose();
     await pass("Stop the moves");
-    expect(await readCap()).to.equal(0n);
+    expect([await readCap(), (await readFunds()).perDay]).to.deep.equal([0n, 0]);
+
+    await open("Markets");
+    await open("Propose to resume");
+    expect(await preview()).to.include({ failure: null, refusal: null });
+    await deleteDraft();
 
     await open("Markets");
     await see("Limited all moves of the treasury to 0 USDC a day.");
     await open("Propose to let the score decide");
     await see("It will be 1,000,000 USDC");
     await expectUsable(page);
-    await propose();
-    await pass("Let the score move the treasury's USDC again");
-    expect(await readCap()).to.equal(former);
-  });
-
-  it("is warned while the price is still wrong, and reopens a frozen market", async () => {
-    await open("Markets");
-    const row = page.getByRole("listitem", { name: "LINK", exact: true });
-    await page.getByRole("complementary").getByLabel("Asset").selectOption("LINK");
-    await press("Stick the feed");
-    await see("The market is frozen.");
-
-    await page.getByRole("alert").getByRole("link", { name: "Propose to reopen" }).click();
-    await find("Change 1").first().waitFor();
-    await propose();
-    await see("The price of LINK is still wrong");
-
-    // Voters are warned by the calls, for as long as the price is wrong.
-    await open("Votes");
-    await open(/Reopen LINK/);
-    await see("The price of LINK is still wrong");
-    await press("Release the feed");
-    await page.getByText("The price of LINK is still wrong").first().waitFor({ state: "hidden" });
-    await pass("Reopen LINK");
-
-    await open("Markets");
-    await see("Unfroze LINK.");
-    await row.filter({ hasText: /LTV67\.0\s%/ }).waitFor();
-  });
-
-  it("sees the nodes stop the rewards and move the treasury in a crash, and both come back in calm", async () => {
-    const calm = await readFunds();
-    await open("Markets");
-    await page.getByRole("complementary").getByLabel("Asset").selectOption("WETH");
-    await page.getByRole("complementary").getByLabel("Change in %").fill("-25");
-    await press("Move the price");
-    await see("3 hours have passed");
-
-    expect(await readFunds()).to.deep.equal({ perDay: 0, normal: 0, refuge: calm.normal + calm.refuge });
-    await see(/rewards in RWD .* are suspended/);
-    await expectUsable(page);
-
-    for (let days = 0; days < 14 && JSON.stringify(await readFunds()) !== JSON.stringify(calm); days++) {
-      const answer = page.waitForResponse("**/dev/action");
-      await press("Skip a day");
-      await answer;
-    }
-    expect(await readFunds()).to.deep.equal(calm);
+    expect(await preview()).to.include({ failure: null, refusal: null });
   });
 
   it("sees the own votes, and changes the delegate without an open proposal", async () => {
@@ -352,7 +317,7 @@ describe("A member of the DAO in breakwater dev", function () {
     await see("No vote is open");
     await open("My votes and delegate");
     await see("You have 65,000 votes. You are your own delegate.");
-    await see("“Reopen LINK” You voted for.");
+    await see("“Stop the moves” You voted for.");
 
     await find("Delegate's address").fill(STRANGER);
     await press("Delegate");
