@@ -1,15 +1,23 @@
 import { expect } from "chai";
 import { aUniswapFactory } from "../../committee/jobs/tripwires/aUniswapPool.ts";
+import { coreReserve } from "../../fixtures/coreTerms.ts";
 import { deployCore } from "../../fixtures/deployCore.ts";
 import { aHighChain } from "../../fixtures/fork/aNarrowEndpoint.ts";
 import { rehearseOn } from "../../fixtures/fork/aWorkplace.ts";
 
-describe("A rehearsal on an Aave with the reserves and price adapters of Ethereum Core", function () {
-  this.timeout(3_600_000);
+/** One of each kind. The deployment and the nodes at Core's whole size are in wholeCore.long.test.ts. */
+const SYMBOLS = ["WETH", "wstETH", "WBTC", "USDC", "USDe", "sUSDe", "GHO", "ETHx"];
+
+describe("A rehearsal on an Aave with reserves and price adapters of Ethereum Core", function () {
+  this.timeout(1_800_000);
 
   it("passes with linked assets, a capped stablecoin, an exchange as reference, and reserves that were frozen before", async () => {
     const connection = await aHighChain();
-    const { aave, pool, tokens, feeds } = await deployCore(connection, { loans: 4, idleUsd: 500_000 });
+    const { aave, pool, tokens, feeds } = await deployCore(connection, {
+      loans: 4,
+      idleUsd: 500_000,
+      reserves: SYMBOLS.map(coreReserve),
+    });
 
     const price = Number(await aave.oracle.getAssetPrice(tokens["WETH"]!)) / 1e8;
     const uniswap = await aUniswapFactory(connection);

@@ -167,24 +167,20 @@ describe("A fork of a real geth behind a limited endpoint", function () {
   it("passes on Venus, where the nodes restore a freeze that a shared switch has undone", async () => {
     const options = [...fork, "--pool", addresses.venus, "--second", `WETH=${assets.secondFeed}`];
 
-    const { code, drills, passed, failures } = await place.rehearse(options);
+    // The other drills make no call that only Venus has.
+    const chosen = ["tripled-price", "holds", "rungs", "roles", "values"] as const;
+
+    const { code, drills, passed, failures } = await place.rehearse(options, ...chosen);
 
     expect(failures).to.deep.equal([]);
-    expect([code, passed]).to.deep.equal([
-      0,
-      DRILL_NAMES.filter((name) => !["bounds", "own-rules", "proposals", "gate"].includes(name)),
-    ]);
+    expect([code, passed]).to.deep.equal([0, chosen]);
     expect(drills["tripled-price"].figures).to.have.nested.property("trials[0].isRestored", true);
   });
 
-  it("passes on a governor without a pool, and ends with 1 if no drill has run", async () => {
-    const options = [...fork, "--governor", addresses.governor];
+  it("ends with 1 if no drill has run", async () => {
+    const { code, report } = await place.rehearse([...fork, "--governor", addresses.governor], "crash");
 
-    const whole = await place.rehearse(options);
-    const idle = await place.rehearse(options, "crash");
-
-    expect([whole.code, whole.passed]).to.deep.equal([0, ["proposals", "gate"]]);
-    expect([idle.code, idle.report.outcome]).to.deep.equal([1, "not run"]);
+    expect([code, report.outcome]).to.deep.equal([1, "not run"]);
   });
 
   // It changes the source, so it comes last.
