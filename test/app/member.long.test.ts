@@ -301,6 +301,7 @@ describe("A member of the DAO in breakwater dev", function () {
 
     await open("Markets");
     await open("Propose to resume");
+    expect(await find("Change 1").first().inputValue()).to.match(/ at 864 a day$/);
     expect(await preview()).to.include({ failure: null, refusal: null });
     await deleteDraft();
 

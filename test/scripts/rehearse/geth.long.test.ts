@@ -167,8 +167,8 @@ describe("A fork of a real geth behind a limited endpoint", function () {
   it("passes on Venus, where the nodes restore a freeze that a shared switch has undone", async () => {
     const options = [...fork, "--pool", addresses.venus, "--second", `WETH=${assets.secondFeed}`];
 
-    // The other drills make no call that only Venus has.
-    const chosen = ["tripled-price", "holds", "rungs", "roles", "values"] as const;
+    // A calm day takes the paths of the crash, and publicChains.long.test.ts sticks Venus's feeds.
+    const chosen = ["crash", "tripled-price", "holds", "rungs", "roles", "values"] as const;
 
     const { code, drills, passed, failures } = await place.rehearse(options, ...chosen);
 

@@ -38,7 +38,7 @@ export async function renderCommands(): Promise<string> {
   const others = entries.filter((entry) => !isAlias(entry));
 
   return renderPage("Command reference", "each command's --help", [
-    "This page shows what each command prints with `--help`.",
+    "This page shows what each command prints with `--help`. Any command exits with code 141 if the reader of its output leaves before it has finished.",
     "## The command breakwater",
     `These commands work in a clone, and in a project that has installed the package. In a clone, ${aliases.join(", ")} run the same code, and first install and compile what it needs.`,
     `\`\`\`text\n${overview}\n\`\`\``,
