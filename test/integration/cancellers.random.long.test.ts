@@ -164,8 +164,6 @@ describe("check and deploy, whatever the DAO does with its cancellers", function
         history.push(name);
         await act();
 
-        // A command leaves the folder at its end.
-        process.chdir(gate.folder);
         const said = await checkFresh();
         const context = `after ${history.join(", ")}, check says "${said}"`;
         verdicts.add(said);
