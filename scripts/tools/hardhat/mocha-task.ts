@@ -4,7 +4,7 @@ import { errorResult, successfulResult } from "hardhat/utils/result";
 import { duration } from "../../command-line/terminal.ts";
 import { runFiles } from "./mocha-pool.ts";
 import type { FileResult, Job } from "./mocha-pool.ts";
-import { addResult, countRun, sumCounts, wantsSummary } from "./summary.ts";
+import { addResult, countRun, printTotals, sumCounts, wantsSummary } from "./summary.ts";
 import { mochaFiles } from "./test-files.ts";
 
 interface Arguments {
@@ -31,8 +31,9 @@ const mochaTask: TaskOverrideActionFunction = async (given, hre, runSuper) => {
 
   const options = { ...hre.config.test.mocha, ...(grep !== undefined && { grep }), bail };
   const counts = sumCounts(await runAndTell(files, options));
-  const result = { summary: { ...counts, todo: 0 } };
+  printTotals(counts);
 
+  const result = { summary: { ...counts, todo: 0 } };
   return countRun(counts.failed > 0 ? errorResult(result) : successfulResult(result));
 };
 

@@ -44,6 +44,12 @@ export function sumCounts(some: readonly Counts[]): Counts {
 }
 
 let ranTests = 0;
+let isWholeRun = false;
+
+/** The task `test` prints the totals of all runners, so only `hardhat test mocha` needs its own. */
+export function printTotals({ passed, failed, skipped }: Counts): void {
+  if (!isWholeRun) console.log(`\n${passed} passing, ${failed} failing, ${skipped} skipped`);
+}
 
 type RunResult = Partial<Record<"value" | "error", { readonly summary?: Partial<Record<Outcome, number>> }>>;
 
@@ -124,6 +130,7 @@ export const runAllTests: TaskOverrideActionFunction = async (given, { globalOpt
   // In a process of its own, or the compiler's gigabyte would stay in this one while the tests run.
   if (testFiles.length === 0 && !noCompile && !globalOptions.coverage) compileFor("all");
 
+  isWholeRun = true;
   const result: unknown = await runSuper(given);
   if (grep !== undefined && ranTests === 0) {
     console.error(`No test's name matches --grep ${grep}: check the pattern.`);
