@@ -7,6 +7,7 @@ import { lowerHex } from "../../committee/lib/hex.ts";
 import { PROTOCOLS, PROTOCOL_NAMES } from "../../committee/pool/protocols.ts";
 import { simpleLender } from "../../docs/protocols/simple-lender/protocol.ts";
 import type { Promises } from "../../scripts/tools/docs/protocols.ts";
+import { keepOpen } from "../../scripts/tools/hardhat/chains.ts";
 import { VENUS_NETWORK } from "../fixtures/adapters/deployVenus.ts";
 import { aSignedHold } from "../fixtures/aHoldOrder.ts";
 import { anOrder, signedBy } from "../fixtures/anOrder.ts";
@@ -45,7 +46,7 @@ export type WorldOf<Name extends RowName> = Awaited<ReturnType<(typeof ROWS)[Nam
 
 /** A pool with the real steward, guardian and committee. A test sets the scores, and the steward has no policy yet. */
 async function guard(row: Row) {
-  const connection = await network.create(VENUS_NETWORK);
+  const connection = keepOpen(await network.create(VENUS_NETWORK));
   const { ethers, networkHelpers } = connection;
   const pool = await row(connection);
   const target = pool.address;
