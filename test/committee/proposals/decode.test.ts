@@ -171,7 +171,7 @@ describe("decodeActions", () => {
       "upgradeToAndCall(address,bytes)": [VAULT, takeover],
     };
     const carriers = [
-      ...WRAPPERS.map(([name, wrap]) => [name, wrap(VAULT, takeover)] as const),
+      ...[...WRAPPERS].map(([name, wrap]) => [name, wrap(VAULT, takeover)] as const),
       ...Object.entries(declared).map(
         ([name, args]) => [`the declared ${name}`, call(name, ...args)] as const,
       ),
